@@ -3,6 +3,7 @@
 Saves the settings of a failover cluster and its Hyper-V virtual machines as one JSON file for HA Cluster Designer.
 
 .DESCRIPTION
+Preview: this script has not run on Windows yet.
 Run this script as administrator on a node of the cluster, in Windows PowerShell. It only reads, and does not read private keys, passwords or user names.
 Of the certificates of virtual TPMs, it saves only the thumbprints.
 Then create a design from the file: hacluster import FILE -o cluster.hacluster
@@ -24,6 +25,9 @@ param(
     [switch] $Rename
 )
 $ErrorActionPreference = 'Stop'
+if ($ExecutionContext.SessionState.LanguageMode -ne 'FullLanguage') {
+    throw 'Application control runs this script in constrained language mode, where it cannot work. Azure Local does that by default. Allow the script in your policy.'
+}
 if ($PSVersionTable.PSEdition -eq 'Core' -and ($IsWindows -or $env:OS -eq 'Windows_NT')) { throw 'Run this in Windows PowerShell (powershell.exe): PowerShell 7 only gets copies of the objects of a cluster.' }
 # In Windows PowerShell, this type data turns lists in JSON into objects with a count.
 Remove-TypeData System.Array -ErrorAction SilentlyContinue
@@ -191,7 +195,7 @@ $readNode = {
             $ids = @($virtual | Where-Object { $vmSwitch -and $_.SwitchName -eq $vmSwitch.Name } | ForEach-Object { $_.DeviceId })
             $indexes = @($above + @($all | Where-Object { $ids -contains $_.DeviceID }) | ForEach-Object { $_.InterfaceIndex })
             [ordered] @{
-                Adapter = $adapter.Name; Team = $team.Name; SwitchName = $vmSwitch.Name
+                Adapter = $adapter.Name; Status = [string] $adapter.Status; Team = $team.Name; SwitchName = $vmSwitch.Name
                 Address = @($addresses | Where-Object { $indexes -contains $_.InterfaceIndex } | ForEach-Object { [string] $_.IPAddress })
             }
         }
@@ -249,7 +253,8 @@ function Get-NewAddress([string] $Text) {
 # Texts in these fields stay: they are words of Windows.
 $words = 'Id', 'State', 'PersistentState', 'Type', 'GroupType', 'ResourceType', 'QuorumType', 'RuleType', 'SwitchType', 'ControllerType', 'BusType', 'VhdFormat',
     'VhdType', 'Role', 'ResiliencyLevel', 'AutomaticStopAction', 'ProcessorManufacturer', 'OsBuild', 'Features', 'Updates', 'AddressMask', 'SubnetMask', 'Guid',
-    'ProvisioningType', 'ResiliencySettingName', 'FaultDomainAwarenessDefault', 'HealthStatus', 'StatusInformation'
+    'ProvisioningType', 'ResiliencySettingName', 'FaultDomainAwarenessDefault', 'HealthStatus', 'StatusInformation',
+    'Status', 'StateInfo', 'BlockRedirectedIOReason', 'FileSystemRedirectedIOReason'
 $number = '^(\d+|\{?[0-9A-Fa-f]{8}(-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}\}?)$'
 
 # The beginning of new names by field.
@@ -402,10 +407,15 @@ $shared = foreach ($volume in @(Read-Part 'Get-ClusterSharedVolume' { Get-Cluste
         Add-Disk $volume.Name ([string] $volume.OwnerNode) @(Read-Part "Parameters of $($volume.Name)" { $volume | Get-ClusterParameter })
     }
     $owners = @(Read-Part "Possible owners of $($volume.Name)" { ($volume | Get-ClusterOwnerNode).OwnerNodes } | ForEach-Object { [string] $_.Name })
+    # How each node reaches the volume. New in Windows Server 2012 R2.
+    $access = @(if (Get-Command Get-ClusterSharedVolumeState -ErrorAction SilentlyContinue) {
+        Read-Part "Access to $($volume.Name)" { $volume | Get-ClusterSharedVolumeState } |
+            ForEach-Object { Select-Value $_ 'Node', 'StateInfo', 'BlockRedirectedIOReason', 'FileSystemRedirectedIOReason' }
+    })
     foreach ($info in @($volume.SharedVolumeInfo)) {
         [ordered] @{
             Name = $volume.Name; Id = [string] $volume.Id; State = [string] $volume.State; OwnerNode = [string] $volume.OwnerNode; PossibleOwners = $owners
-            FriendlyVolumeName = $info.FriendlyVolumeName; Size = $info.Partition.Size; FreeSpace = $info.Partition.FreeSpace
+            FriendlyVolumeName = $info.FriendlyVolumeName; Size = $info.Partition.Size; FreeSpace = $info.Partition.FreeSpace; Access = $access
         }
     }
 }
@@ -476,7 +486,7 @@ if ($Rename) {
 }
 $computer = if ($Rename) { Get-NewName $env:COMPUTERNAME 'HV' } else { $env:COMPUTERNAME }
 $head = [ordered] @{
-    At = [DateTime]::UtcNow.ToString('yyyy-MM-ddTHH:mm:ssZ', [cultureinfo]::InvariantCulture); Script = 'Get-HaClusterDesign.ps1'; ScriptVersion = '1.6.0'
+    At = [DateTime]::UtcNow.ToString('yyyy-MM-ddTHH:mm:ssZ', [cultureinfo]::InvariantCulture); Script = 'Get-HaClusterDesign.ps1'; ScriptVersion = '1.7.0'
     PowerShell = [string] $PSVersionTable.PSVersion; Computer = $computer; Culture = (Get-Culture).Name; Renamed = [bool] $Rename
 }
 

@@ -176,7 +176,7 @@ export function hasImpliedDependencies(resource: Resource): boolean {
 }
 
 /** Whether a resource is a disk resource. */
-export function isDiskResource(resource: Resource): resource is DiskResource {
+export function isDiskResource(resource: Pick<Resource, 'kind'>): resource is DiskResource {
   return resource.kind === 'physical_disk' || resource.kind === 'storage_class';
 }
 
@@ -201,12 +201,12 @@ export function attributeItemsOf({ block }: { readonly block: Block }, name: str
 }
 
 /** Checks whether a resource is a name or an address by which clients reach its role. */
-export function isAccessPoint({ kind }: Resource): boolean {
+export function isAccessPoint({ kind }: Pick<Resource, 'kind'>): boolean {
   return kind === 'ip_address' || kind === 'network_name';
 }
 
 /** Checks whether a resource is something that clients use: neither an access point nor a disk. */
-export function isService(resource: Resource): boolean {
+export function isService(resource: Pick<Resource, 'kind'>): boolean {
   return !isAccessPoint(resource) && !isDiskResource(resource);
 }
 

@@ -7,15 +7,16 @@ import { describeDown } from '../analysis/failures/wording';
 import type { Verification } from '../analysis/tolerance/verify';
 import type { Comparison, SettingDifference } from '../interchange/compare';
 import type { CollectedCluster } from '../interchange/compare/collected';
+import { isSystemVolume } from '../interchange/import/cluster/disks';
 import type { ClusterHealth } from '../interchange/import/cluster/health';
-import { describeProblem, type Problem } from '../interchange/import/cluster/problems';
+import { describeProblems, type Problem } from '../interchange/import/cluster/problems';
 import { describeRestriction, restrictedSettings } from '../interchange/import/cluster/restrictions';
 import type { Cluster } from '../model/cluster';
 import type { Assumption } from '../protocol/assumptions';
 import type { PageVerdictView } from '../protocol/pages';
 import type { QuestionView } from '../protocol/questions';
 import { groupBy } from '../util/arrays';
-import { capitalised, formatCount, formatSome } from '../util/text';
+import { capitalised, formatCount, formatSome, paragraph } from '../util/text';
 import { assumed, leftOut } from './assumptions';
 import { verificationVerdict } from './tolerance/text';
 
@@ -24,13 +25,15 @@ function problemClauses(problems: readonly Problem[], witness?: string): readonl
   const others = problems.filter(({ kind }) => kind !== 'drive');
   const drives = problems.length - others.length;
   return [
-    ...others.map((problem) => describeProblem(problem, witness)),
+    ...describeProblems(others, witness),
     ...(drives > 0 ? [`${formatCount(drives, 'drive of the pool is', 'drives of the pool are')} unhealthy`] : []),
   ];
 }
 
+/** A headline leaves out system volumes, because no role uses them. */
 function formatProblems(problems: readonly Problem[]): string {
-  const clauses = problemClauses(problems, 'its witness');
+  const named = problems.filter(({ kind, name }) => kind !== 'disk' || !isSystemVolume(name));
+  const clauses = problemClauses(named, 'its witness');
   return clauses.length > 3 ? `${clauses.slice(0, 2).join(', ')}, and more` : formatSome(clauses);
 }
 
@@ -78,7 +81,9 @@ export function affinityAssumptions(
 export function collectedAssumptions({ cluster, design, health }: CollectedCluster): readonly Assumption[] {
   const isDegraded = health.problems.some(({ state }) => state === 'degraded');
   return [
-    ...health.unknown.map((what) => leftOut(`${capitalised(what)} is unknown: it is not in the file.`)),
+    ...[...health.unknown, ...health.notCollected].map((what) =>
+      leftOut(`${capitalised(what)} is unknown: it is not in the file.`),
+    ),
     ...affinityAssumptions(health, cluster),
     ...(health.hasInterfaceStates
       ? []
@@ -98,8 +103,8 @@ function describeLoss({ lost }: Outcome): string {
 
 /** What has failed already is the only cause if the repaired cluster survives the same failures. */
 function describeCause({ health, repaired }: CollectedCluster, first: Outcome, all: readonly Outcome[]): string {
-  if (health.problems.length === 0) return describeLoss(first);
   const problems = formatProblems(health.problems);
+  if (problems === '') return describeLoss(first);
   const cluster = repaired();
   if (cluster.nodes.all.some(({ values }) => values.memory === undefined))
     return `${describeLoss(first)}. Also, ${problems}`;
@@ -150,9 +155,29 @@ function failureVerdict(
   const caveats = withProblems(health.unknown);
   const isTested = verification.checked > 0;
   const predicate = isTested ? verdict.predicate : 'was not tested against any failure';
-  const title = `${name} ${predicate}${caveats && `, but ${caveats}`}`;
+  const joint = verificationVerdict(cluster, verification, []).mark === 'green' ? ', but ' : '. Also, ';
+  const title = `${name} ${predicate}${caveats && joint + caveats}`;
   if (isTested && verdict.mark === 'red') return { state: 'failed', title };
   return { state: isTested && verdict.mark === 'green' && caveats === '' ? 'online' : 'pending', title };
+}
+
+const day_ms = 86_400_000;
+
+/** The file of a daily check is younger. */
+const oldAge_days = 2;
+
+/** Warns about an old file; empty for a recent one. */
+export function describeAge({ collectedAt = '' }: CollectedCluster, now_ms: number): string {
+  const days = Math.floor((now_ms - Date.parse(collectedAt)) / day_ms);
+  return days >= oldAge_days ? `The file is ${formatCount(days, 'day')} old, so the cluster may have changed.` : '';
+}
+
+/** Says what fails `--strict` beside the simulation; undefined if nothing does. */
+export function describeStrictFailure({ problems, unknown, unreadable }: ClusterHealth): string | undefined {
+  const failing = problems.filter(({ failsStrict }) => failsStrict);
+  if (failing.length > 0) return formatProblems(failing);
+  const gap = unknown.find((what) => !unreadable.includes(what));
+  return gap && `${gap} is unknown`;
 }
 
 /** `verification` is undefined if failures cannot be simulated. An outage comes before all else. */
@@ -160,11 +185,15 @@ export function collectedVerdict(
   collected: CollectedCluster,
   verification: Verification | undefined,
   questions: readonly QuestionView[],
+  now_ms: number,
 ): PageVerdictView {
   const { cluster, health, collectedAt } = collected;
   const outages = health.problems.filter(({ isOutage }) => isOutage);
   const time = /^([\d-]{10})T(\d\d:\d\d)[\d:.]*Z$/.exec(collectedAt ?? '');
-  const detail = time ? `Collected on ${time.slice(1).join(' at ')} UTC.` : '';
-  if (outages.length === 0) return { ...failureVerdict(collected, verification, questions), detail };
-  return { state: 'failed', title: `${cluster.name} has an outage: ${formatProblems(outages)}`, detail };
+  const age = describeAge(collected, now_ms);
+  const detail = paragraph(time ? `Collected on ${time.slice(1).join(' at ')} UTC.` : '', age);
+  if (outages.length > 0)
+    return { state: 'failed', title: `${cluster.name} has an outage: ${formatProblems(outages)}`, detail };
+  const { state, title } = failureVerdict(collected, verification, questions);
+  return { state: state === 'online' && age !== '' ? 'pending' : state, title, detail };
 }

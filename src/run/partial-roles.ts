@@ -1,27 +1,33 @@
 /** What is down of a role or guest cluster that still runs in part. Verdicts count it as down; only the words differ. */
 
 import type { Cluster } from '../model/cluster';
-import { isDiskResource, isOtherRole, type Resource, type Group, isAccessPoint, isService } from '../model/elements';
+import { isDiskResource, isOtherRole, type Resource, isAccessPoint, isService } from '../model/elements';
 import { findGroup, guestOf, membersOf } from '../model/guest-clusters';
 import { historyOf } from './history';
 import { observedState } from './observed';
 import { endState, type ClusterState } from './state';
 import { eventOf, subjectOf, type Run, type Subject } from './trace';
 
+/** Returns the resources of a role that are not online. A role can have an address in each subnet, and needs only one. */
+export function missingResources<R extends Pick<Resource, 'kind'>>(
+  resources: readonly R[],
+  isOnline: (resource: R) => boolean,
+): readonly R[] {
+  const hasAddress = resources.some((resource) => resource.kind === 'ip_address' && isOnline(resource));
+  return resources.filter((resource) => !isOnline(resource) && !(hasAddress && resource.kind === 'ip_address'));
+}
+
 /**
  * Returns the resources that a role has lost, if it still has its network names, an address and a service. Otherwise the
  * list is empty.
  */
-export function resourcesLostBy(
-  { resources }: Group,
-  isOnline: (resource: Resource) => boolean,
-  isExpected: (resource: Resource) => boolean,
-): readonly Resource[] {
+export function resourcesLostBy<R extends Pick<Resource, 'kind'>>(
+  { resources }: { readonly resources: readonly R[] },
+  isOnline: (resource: R) => boolean,
+  isExpected: (resource: R) => boolean,
+): readonly R[] {
   const online = resources.filter(isOnline);
-  const hasAddress = online.some(({ kind }) => kind === 'ip_address');
-  const lost = resources.filter(
-    (resource) => !isOnline(resource) && isExpected(resource) && !(hasAddress && resource.kind === 'ip_address'),
-  );
+  const lost = missingResources(resources, isOnline).filter(isExpected);
   return online.some(isService) && !lost.some(isAccessPoint) ? lost : [];
 }
 

@@ -124,12 +124,14 @@ export function faultAction(fault: Fault, time_ms: number): TimedAction {
 /** Returns the actions that fail what has already failed in a collected cluster. */
 export function earlierFailures({ condition }: Cluster): readonly TimedAction[] {
   return (condition?.failed ?? []).map(({ kind, name, node }) => {
-    if (node === undefined) return faultAction({ kind, name, key: name.toLowerCase() }, 0);
-    const phrase = actionPhrase('disconnect network', [
+    const fault = { kind, name, key: name.toLowerCase() };
+    if (node === undefined) return faultAction(fault, 0);
+    if (kind === 'adapter') return faultAction({ ...fault, adapter: { name, node } }, 0);
+    const phrase = actionPhrase(`disconnect ${kind}`, [
       ['NODE', node],
-      ['NETWORK', name],
+      [kind.toUpperCase(), name],
     ]);
-    const text = `disconnect node ${writeName(node)} from network ${writeName(name)}`;
+    const text = `disconnect node ${writeName(node)} from ${kind} ${writeName(name)}`;
     return { time_ms: 0, phrase, text, place: undefined };
   });
 }

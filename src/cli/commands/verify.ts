@@ -20,7 +20,13 @@ import {
   leftOut,
   undeclaredFailures,
 } from '../../presentation/assumptions';
-import { collectedAssumptions, collectedVerdict, describeHealth } from '../../presentation/collected';
+import {
+  collectedAssumptions,
+  collectedVerdict,
+  describeAge,
+  describeHealth,
+  describeStrictFailure,
+} from '../../presentation/collected';
 import { describeNoServices } from '../../presentation/no-services';
 import {
   answer,
@@ -134,15 +140,15 @@ function verify(cluster: Cluster, call: VerifyCall, onProgress: OnProgress): Ver
   return { simulator, verification, moves, questions };
 }
 
-/** `unknown`: what a collected file lacks. */
-function outcomeOf(text: string | Printout, verified: Verified, call: VerifyCall, unknown?: string): CommandOutcome {
+/** `ofHealth`: why the state of a collected cluster fails `--strict`. */
+function outcomeOf(text: string | Printout, verified: Verified, call: VerifyCall, ofHealth?: string): CommandOutcome {
   const { simulator, verification, moves = [] } = verified;
   const { cluster } = simulator;
   const lacksNodes = cluster.nodes.all.length === 0 && cluster.virtualMachines.all.length > 0;
   const isSuccess =
     !lacksNodes && verification.counterexamples.length === 0 && moves.every(({ why }) => why === undefined);
   if (!isSuccess || !call.strict) return printedOutcome(text, isSuccess);
-  const why = unknown ? `${unknown} is unknown` : whyStrictFails(cluster, verification, moves.length);
+  const why = ofHealth ?? whyStrictFails(cluster, verification, moves.length);
   if (why === undefined) return printedOutcome(text, true);
   return { ...printedOutcome(text, false), stderr: `hacluster: --strict fails, because ${why}.\n` };
 }
@@ -161,7 +167,8 @@ function verifyCollected(collected: CollectedCluster, call: VerifyCall, onProgre
   const simulated = withoutMemory.length === 0 ? verify(cluster, call, onProgress) : undefined;
   const verified = simulated && health.essentialUnknown.length > 0 ? asInconclusive(simulated) : simulated;
   const questions = (verified?.questions ?? []).map((view) => (design ? view : { ...view, advice: designAdvice }));
-  const { state, title, detail } = collectedVerdict(collected, verified?.verification, questions);
+  const now_ms = Date.now();
+  const { state, title, detail } = collectedVerdict(collected, verified?.verification, questions, now_ms);
   const assumptions = [
     ...collectedAssumptions(collected),
     ...(call.moves && cluster.condition?.failed.length
@@ -182,7 +189,7 @@ function verifyCollected(collected: CollectedCluster, call: VerifyCall, onProgre
       at: collectedAt,
       text: `${title}.`,
       problems: health.problems.map(problemJson),
-      unknown: health.unknown,
+      unknown: [...health.unknown, ...health.notCollected],
       without_memory: withoutMemory,
     },
   };
@@ -198,11 +205,13 @@ function verifyCollected(collected: CollectedCluster, call: VerifyCall, onProgre
           ...json,
           ...verificationJson(
             verified,
-            assumptions.map((assumption) => assumption.text),
+            [describeAge(collected, now_ms), ...assumptions.map((assumption) => assumption.text)].filter(Boolean),
           ),
         })
       : verificationText(simulator, verification, moves, { answer: lead, assumptions }, [], questions);
-  return state === 'failed' ? printedOutcome(text, false) : outcomeOf(text, verified, call, health.unknown[0]);
+  return state === 'failed'
+    ? printedOutcome(text, false)
+    : outcomeOf(text, verified, call, describeStrictFailure(health));
 }
 
 function verifyCollectedFile(call: VerifyCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {

@@ -1,11 +1,16 @@
 /** A collected cluster as it is right now, ready to be verified. */
 
-import { initiallyRunningMachines, servicesOf } from '../../analysis/failures/services';
+import { initiallyRunningMachines } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
+import { mustSurvive } from '../../model/must-survive';
+import { reaches } from '../../model/owners';
+import { storagesOf } from '../../model/replicas';
 import { formatSome } from '../../util/text';
 import { ImportError, importBlocks, type ImportOptions, type InputFile } from '../import';
 import type { ClusterHealth } from '../import/cluster/health';
 import type { Problem } from '../import/cluster/problems';
+import { isDesignedAdapter } from './condition';
+import { problemsAgainstDesign } from './designed-services';
 import { comparedElements } from './elements';
 import { unknownNetworkUses } from './failed-networks';
 import { importedSide } from './index';
@@ -22,19 +27,26 @@ export interface CollectedCluster {
   readonly repaired: () => Cluster;
 }
 
-/** Returns what runs in the design but not in the cluster, unless one of the `known` problems says why. */
-function absentServices(design: Cluster, cluster: Cluster, known: readonly Problem[]): readonly Problem[] {
-  const [renamed] = renamedElements(comparedElements(design), comparedElements(cluster));
-  const running = new Set(servicesOf(cluster).map(({ machine, group }) => machine ?? group));
-  const failedRoles = new Set(known.filter(({ kind }) => kind === 'group').map(({ name }) => name.toLowerCase()));
-  return servicesOf(design).flatMap(({ kind, name }): readonly Problem[] => {
-    if (kind !== 'virtual_machine' && kind !== 'group') return [];
-    const key = nameInOtherCluster(renamed, kind, name).toLowerCase();
-    const real = kind === 'group' ? cluster.groups.get(key) : cluster.virtualMachines.get(key);
-    if (!real) return [{ kind, name, state: 'missing', isOutage: false }];
-    if (running.has(real) || failedRoles.has(real.kind === 'group' ? real.key : real.group)) return [];
-    return [{ kind, name: real.name, state: 'stopped', isOutage: false }];
-  });
+/** A node needs no path to a storage that the design does not connect it to. */
+function withoutUndesignedPaths(design: Cluster, imported: Cluster, health: ClusterHealth): ClusterHealth {
+  if (health.problems.every(({ state }) => state !== 'no_path')) return health;
+  const [, inDesign] = renamedElements(comparedElements(design), comparedElements(imported));
+  const isAsDesigned = ({ name, state, node }: Problem): boolean => {
+    const disk = design.disks.get(nameInOtherCluster(inDesign, 'disk', name).toLowerCase());
+    const from = design.nodes.get(node?.toLowerCase());
+    if (state !== 'no_path' || !disk || !from) return false;
+    return storagesOf(design, disk).some((storage) => !reaches(from, storage));
+  };
+  return { ...health, problems: health.problems.filter((problem) => !isAsDesigned(problem)) };
+}
+
+/** An adapter without a link can be any adapter of the design, unless one has its name. */
+function unknownCables(cluster: Cluster, { problems }: ClusterHealth): readonly string[] {
+  const adapters = problems
+    .filter((problem) => problem.kind === 'adapter' && !isDesignedAdapter(cluster, problem))
+    .filter(({ node }) => cluster.nodes.get(node?.toLowerCase())?.adapters.length)
+    .map(({ name, node = '' }) => `${name} on ${node}`);
+  return adapters.length > 0 ? [`the switch of ${formatSome(adapters)}`] : [];
 }
 
 /** The design cannot say how large a running virtual machine is by now, or whether it works. */
@@ -53,15 +65,16 @@ export function readCollected(
   design: Cluster | undefined,
 ): CollectedCluster {
   const blocks = importBlocks(files, { decode, cluster: undefined, hosts: undefined, isCompared: true });
-  const { health, collectedAt } = blocks;
-  if (!health || health.damage)
+  const { health: found, collectedAt } = blocks;
+  if (!found || found.damage)
     throw new ImportError(
-      `The file does not describe a whole cluster: ${health?.damage ?? 'it is an inventory'}. Use the file of Get-HaClusterDesign.ps1, or import this one and verify the new design.`,
+      `The file does not describe a whole cluster: ${found?.damage ?? 'it is an inventory'}. Use the file of Get-HaClusterDesign.ps1, or import this one and verify the new design.`,
     );
   const side = importedSide(blocks);
   if (design && !design.nodes.all.some(({ key }) => side.cluster.nodes.get(key)))
     throw new ImportError(`The design has none of the nodes of ${side.cluster.name}. Use the design of that cluster.`);
-  const cluster = side.current(design);
+  const health = design ? withoutUndesignedPaths(design, side.cluster, found) : found;
+  const cluster = side.current(design, health);
   const running = [
     ...cluster.nodes.all.filter(({ values }) => values.state !== 'down'),
     ...initiallyRunningMachines(cluster),
@@ -69,13 +82,15 @@ export function readCollected(
   const withoutMemory = running.filter(({ values }) => values.memory === undefined).map(({ name }) => name);
   const unknown = [
     ...(design ? unreadMachines(cluster, side.cluster) : []),
-    ...unknownNetworkUses(cluster, blocks.drafts, design),
+    ...unknownNetworkUses(cluster, health, blocks.drafts, design),
   ];
+  const cables = unknownCables(cluster, health);
+  const needsCables = mustSurvive(cluster, { kind: 'switch' }) || mustSurvive(cluster, { kind: 'adapter' });
   const current = {
     ...health,
-    problems: [...health.problems, ...(design ? absentServices(design, cluster, health.problems) : [])],
-    unknown: [...health.unknown, ...unknown],
-    essentialUnknown: [...health.essentialUnknown, ...unknown],
+    problems: design ? problemsAgainstDesign(design, cluster, health) : health.problems,
+    unknown: [...health.unknown, ...unknown, ...cables],
+    essentialUnknown: [...health.essentialUnknown, ...unknown, ...(needsCables ? cables : [])],
   };
   return { cluster, design, health: current, collectedAt, withoutMemory, repaired: () => side.repaired(design) };
 }

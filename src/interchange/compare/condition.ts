@@ -3,7 +3,8 @@
 import { exemptServices, servicesOf } from '../../analysis/failures/services';
 import { serviceKey } from '../../analysis/tolerance/compare';
 import type { Cluster } from '../../model/cluster';
-import type { FailedElement } from '../../model/condition';
+import type { Condition, FailedElement } from '../../model/condition';
+import type { ClusterNode, Disk } from '../../model/elements';
 import { lackingAtStart, volumeWorksWithout } from '../../model/pool-copies';
 import { poolsOf } from '../../model/pools';
 import { groupBy } from '../../util/arrays';
@@ -11,10 +12,19 @@ import type { ClusterHealth } from '../import/cluster/health';
 import type { Problem } from '../import/cluster/problems';
 import { plainText, type Draft } from '../import/draft';
 
-/** Applies what the language can express: the states of nodes and roles, and the files that a virtual machine needs. */
+function switchesWithout(node: Draft, dead: readonly Problem[]): readonly string[] {
+  const names = [node.values?.['virtual_switches']].flat().filter((name) => typeof name === 'string');
+  return names.filter((name) => dead.every((problem) => problem.name !== plainText(name)));
+}
+
+/** Applies what the language can express: the states of nodes, roles and virtual switches, and the files that a virtual machine needs. */
 export function draftsWithHealth(drafts: readonly Draft[], health: ClusterHealth): readonly Draft[] {
   const problems = new Map(health.problems.map((problem) => [`${problem.kind} ${problem.name}`, problem]));
   const restrictions = groupBy(health.restrictions, ({ name }) => name);
+  const deadSwitches = groupBy(
+    health.problems.filter(({ kind }) => kind === 'virtual_switch'),
+    ({ node }) => node,
+  );
   const apply = (draft: Draft): Draft => {
     const { keyword } = draft;
     const name = plainText(draft.label ?? '');
@@ -22,6 +32,8 @@ export function draftsWithHealth(drafts: readonly Draft[], health: ClusterHealth
     const values = { ...draft.values };
     const blocks = (draft.blocks ?? []).map(apply);
     if (keyword === 'node') values['state'] = problem && (problem.state === 'paused' ? 'paused' : 'down');
+    if (keyword === 'node' && deadSwitches.has(name))
+      values['virtual_switches'] = switchesWithout(draft, deadSwitches.get(name) ?? []);
     if (keyword === 'group' && problem?.isOutage) values['state'] = 'offline';
     if (keyword === 'cluster' && health.nodeWithoutVote) values['lower_quorum_priority_node'] = health.nodeWithoutVote;
     for (const restriction of restrictions.get(name) ?? []) {
@@ -70,9 +82,49 @@ function lackingCopiesOf(cluster: Cluster, health: ClusterHealth): Map<string, n
   return counts;
 }
 
-function failedElement({ kind, name, state, node }: Problem): readonly FailedElement[] {
-  const isFailed = kind === 'witness' || kind === 'network' || kind === 'disk';
-  return isFailed && state !== 'degraded' ? [{ kind, name, node }] : [];
+/** An adapter is only simulated if the design has one of its name. */
+export function isDesignedAdapter({ nodes }: Cluster, { name, node }: Problem): boolean {
+  return nodes.get(node?.toLowerCase())?.adapters.some(({ key }) => key === name.toLowerCase()) ?? false;
+}
+
+function failedElement(cluster: Cluster, problem: Problem): readonly FailedElement[] {
+  const { kind, name, state, node } = problem;
+  if (kind === 'adapter') return isDesignedAdapter(cluster, problem) ? [{ kind, name, node }] : [];
+  if (kind === 'disk') return node === undefined && state !== 'degraded' ? [{ kind, name }] : [];
+  return kind === 'witness' || kind === 'network' ? [{ kind, name, node }] : [];
+}
+
+function lacksPath({ problems }: ClusterHealth, from: ClusterNode, disk: Disk): boolean {
+  return problems.some(({ kind, name, node }) => kind === 'disk' && name === disk.name && node === from.name);
+}
+
+/** A node without a path to any Cluster Shared Volume of a storage has lost its other disks too, unless it has one online. */
+function lostStorages(cluster: Cluster, health: ClusterHealth): readonly FailedElement[] {
+  return cluster.storages.all.flatMap(({ key, name }) => {
+    const disks = cluster.disks.all.filter(({ values }) => values.storage?.key === key);
+    const volumes = disks.filter(({ values }) => values.shared_volume);
+    return cluster.nodes.all
+      .filter((node) => volumes.length > 0 && volumes.every((volume) => lacksPath(health, node, volume)))
+      .filter((node) => disks.every((disk) => health.diskOwners.get(disk.name) !== node.name))
+      .map((node) => ({ kind: 'storage', name, node: node.name }) as const);
+  });
+}
+
+function volumeOwnersOf(cluster: Cluster, health: ClusterHealth): Condition['volumeOwners'] {
+  const restricted = health.restrictions.filter((restriction) => restriction.kind === 'volume_owners');
+  const byDisk = new Map<string, readonly string[]>();
+  for (const disk of cluster.disks.all) {
+    const allowed = restricted.find(({ name }) => name.toLowerCase() === disk.key)?.owners;
+    const owners = cluster.nodes.all.filter(
+      (node) => allowed?.includes(node.name) !== false && !lacksPath(health, node, disk),
+    );
+    if (owners.length < cluster.nodes.all.length)
+      byDisk.set(
+        disk.key,
+        owners.map(({ key }) => key),
+      );
+  }
+  return byDisk;
 }
 
 function onlyProtectedIn(design: Cluster, cluster: Cluster): readonly string[] {
@@ -88,13 +140,12 @@ function onlyProtectedIn(design: Cluster, cluster: Cluster): readonly string[] {
 
 /** Applies the rest. */
 export function clusterWithHealth(cluster: Cluster, health: ClusterHealth, design: Cluster | undefined): Cluster {
-  const failed = health.problems.flatMap(failedElement);
+  const failed = [
+    ...health.problems.flatMap((problem) => failedElement(cluster, problem)),
+    ...lostStorages(cluster, health),
+  ];
   const lackingCopies = lackingCopiesOf(cluster, health);
-  const volumeOwners = new Map(
-    health.restrictions
-      .filter((restriction) => restriction.kind === 'volume_owners')
-      .map(({ name, owners }) => [name.toLowerCase(), owners.map((owner) => owner.toLowerCase())]),
-  );
+  const volumeOwners = volumeOwnersOf(cluster, health);
   const requiredServices = new Set(design && onlyProtectedIn(design, cluster));
   if (health.problems.length + health.restrictions.length + requiredServices.size === 0) return cluster;
   return { ...cluster, condition: { failed, lackingCopies, volumeOwners, requiredServices } };

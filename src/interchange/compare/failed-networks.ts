@@ -3,7 +3,7 @@
 import { initiallyRunningMachines } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
 import type { Network, Storage } from '../../model/elements';
-import { carriesClients } from '../../model/networks';
+import { carriesClients, isConnected } from '../../model/networks';
 import { isStated } from '../../model/stated';
 import { networksBySwitch } from '../../model/virtual-switches';
 import { groupBy } from '../../util/arrays';
@@ -56,25 +56,49 @@ function kindsOf(
 }
 
 /** Windows gives a network for iSCSI the role `none`. Without such a network, iSCSI shares another one. */
-function mayUse({ networks }: Cluster, kind: unknown, network: Network): boolean {
+function mayUse(networks: readonly Network[], kind: unknown, network: Network): boolean {
   if (kind === 'smb') return true;
-  if (kind === 'iscsi' && networks.all.every(({ values }) => values.role !== 'none')) return true;
+  if (kind === 'iscsi' && networks.every(({ values }) => values.role !== 'none')) return true;
   return network.values.role === 'none' && (kind === 'iscsi' || kind === 'third_party' || kind === undefined);
+}
+
+/**
+ * Checks for a network outside the cluster's use that no node reaches, such as the USB link to a management controller.
+ * While the disks are online, they do not depend on it.
+ */
+function isUnused({ nodes, networks }: Cluster, { problems }: ClusterHealth, network: Network): boolean {
+  if (network.values.role !== 'none' || problems.some(({ kind }) => kind === 'disk')) return false;
+  const problemsOf = (name: string) => problems.filter((found) => found.kind === 'network' && found.name === name);
+  const own = problemsOf(network.name);
+  const connected = nodes.all.filter((node) => node.values.state !== 'down' && isConnected(node, network));
+  if (own.length > 0 && own.length === connected.length && own.every(({ state }) => state === 'unreachable'))
+    return true;
+  // The disks may not have noticed yet that their last network is down.
+  const hasOther = networks.all.some(({ name, values }) => values.role === 'none' && problemsOf(name).length === 0);
+  return hasOther && own.some(({ node, state }) => node === undefined && state !== 'partitioned');
 }
 
 /** Returns `the network of storage SAN` for all that may use a failed network without the simulation knowing it. */
 export function unknownNetworkUses(
   cluster: Cluster,
+  health: ClusterHealth,
   imported: readonly Draft[],
   design: Cluster | undefined,
 ): readonly string[] {
-  const failed = cluster.networks.all.filter((network) =>
+  const networks = cluster.networks.all.filter((network) => !isUnused(cluster, health, network));
+  const failed = networks.filter((network) =>
     cluster.condition?.failed.some(({ kind, name }) => kind === 'network' && name === network.name),
   );
-  const mayHaveFailed = (kind: unknown): boolean => failed.some((network) => mayUse(cluster, kind, network));
+  const mayHaveFailed = (kind: unknown): boolean => failed.some((network) => mayUse(networks, kind, network));
+  const hasKnownPaths = ({ key }: Storage): boolean =>
+    cluster.disks.all.some(
+      ({ name, values }) => values.storage?.key === key && health.volumesWithAccess.includes(name),
+    );
   const storages = cluster.storages.all.filter(
     (storage) =>
-      storage.values.networks === undefined && kindsOf(cluster, storage, imported, design).some(mayHaveFailed),
+      storage.values.networks === undefined &&
+      !hasKnownPaths(storage) &&
+      kindsOf(cluster, storage, imported, design).some(mayHaveFailed),
   );
   const machines = (failed.some(carriesClients) ? initiallyRunningMachines(cluster) : []).filter(
     (machine) => machine.values.virtual_switches?.length !== 0 && networksBySwitch(cluster, machine).length === 0,

@@ -28,7 +28,7 @@ export interface ComparedSide extends ComparisonSide {
 
 export interface ImportedSide extends ComparedSide {
   /** Returns the cluster with its current owners and states, and with what has failed. */
-  readonly current: (design: Cluster | undefined) => Cluster;
+  readonly current: (design: Cluster | undefined, health: ClusterHealth) => Cluster;
   /** The same after all repairs. */
   readonly repaired: (design: Cluster | undefined) => Cluster;
 }
@@ -64,7 +64,7 @@ export function importedSide(blocks: ImportedBlocks): ImportedSide {
         ? 'The files have no nodes, so failures are simulated on the nodes of the design.'
         : undefined,
     simulated: (other) => complete(other, 'design', healthy),
-    current: (design) => complete(design, 'cluster', blocks.health),
+    current: (design, health) => complete(design, 'cluster', health),
     repaired: (design) => complete(design, 'cluster', healthy),
   };
 }

@@ -26,7 +26,7 @@ export function* verifyCollected(
     const { cluster, health, withoutMemory } = collected;
     const known = { problems: describeHealth(health), assumptions: collectedAssumptions(collected) };
     if (withoutMemory.length > 0)
-      return { ...known, verdict: collectedVerdict(collected, undefined, []), losses: [], questions: [] };
+      return { ...known, verdict: collectedVerdict(collected, undefined, [], Date.now()), losses: [], questions: [] };
     const simulator = new FailureSimulator(cluster);
     const verification = yield* verifyRequired(simulator, { failures: undefined, kinds: undefined, ordered: false });
     const questions = questionViews(cluster, yield* verificationQuestions(cluster, verification));
@@ -34,7 +34,7 @@ export function* verifyCollected(
     const more = counterexamples.length - maxLosses;
     return {
       ...known,
-      verdict: collectedVerdict(collected, verification, questions),
+      verdict: collectedVerdict(collected, verification, questions, Date.now()),
       losses: [
         ...counterexamples.slice(0, maxLosses).map((outcome) => `${outcomeHeadline(outcome)}.`),
         ...(more > 0 ? [`… and ${formatNumber(more)} more.`] : []),

@@ -23,6 +23,7 @@ function filesOf(name: Name, changes: Json, edit = (text: string) => text): { de
 }
 
 const failedWitness = { 'Resources.0.State': 'Failed' };
+const oneOwner = { 'Resources.5': { Name: 'Data', ResourceType: 'Physical Disk', PossibleOwners: ['HV01'] } };
 const degraded = { 'Disks.0.HealthStatus': 'Warning' };
 const copies = 'Disks.0.Layouts.0.NumberOfDataCopies';
 const unreached = (index: number, State: string): Json => ({
@@ -79,7 +80,8 @@ describe('a cluster some time after it was built', () => {
     ['pair', { 'Nodes.0.Switches': [] }, '111', 'the loss of HV02'],
     ['pair', { 'VMs.0.DvdDrives': [{ Path: 'C:\\setup.iso' }] }, '111', 'the loss of HV01'],
     ['pair', { 'VMs.0.DvdDrives': [{ Path: 'C:\\ClusterStorage\\Volume1\\setup.iso' }] }, '000', 'survives'],
-    ['pair', { 'SharedVolumes.0.PossibleOwners': ['HV01'] }, '111', 'the loss of HV01'],
+    ['pair', { 'SharedVolumes.0.PossibleOwners': ['HV01'] }, '000', 'whether every node may own Data is unknown'],
+    ['pair', oneOwner, '111', 'the loss of HV01'],
     ['pair', { 'Resources.2.PossibleOwners': ['HV01'] }, '011', 'except 1 VM that is not protected'],
     ['pair', { ...unreached(1, 'Down'), 'Groups.1.State': 'Failed', 'VMs.1': null }, '110', 'role Web has failed'],
     ['pair', apart, '111', 'would not survive'],
@@ -87,7 +89,7 @@ describe('a cluster some time after it was built', () => {
     ['pair', { ...lostIscsi, 'Disks.0.BusType': null }, '111', 'cannot be verified'],
     ['pair', lostIscsi, '111', 'cannot be verified: HV02 has lost network SAN, and the network of storage iSCSI is'],
     ['pair', { ...iscsi, 'NetworkInterfaces.3.State': 'Failed' }, '001', 'but HV02 has lost network Heartbeat'],
-    ['pair', { ...stopped(0), 'Groups.0.PersistentState': 1 }, '110', 'has an outage: role SQL is offline'],
+    ['pair', { ...stopped(0), 'Groups.0.PersistentState': 1 }, '010', 'survives'],
     ['pair', { ...stopped(0), 'Groups.0.PersistentState': 0 }, '000', 'survives'],
     ['pair', { ...stopped(0), 'VMs.0.State': 'OffCritical' }, '110', 'SQL has lost its storage'],
     ['pair', { ...stopped(0), ...stopped(1) }, '110', 'runs none of its roles'],
@@ -132,7 +134,7 @@ describe('a cluster some time after it was built', () => {
     ['verify', 'pair', { ...unreached(1, 'Down'), ...stopped(1) }, 'Checked 1 ', '1 survived'],
     ['verify', 'pair', { 'VMs.0.DvdDrives': [{ Path: 'C:\\setup.iso' }] }, 'has mounted', 'virtual hard disk file'],
     ['compare', 'pool', { [copies]: 1 }, 'resiliency of Data: three_way_mirror → simple', 'At the moment'],
-    ['compare', 'pair', { 'SharedVolumes.0.PossibleOwners': ['HV01'] }, 'possible_owners of Data: HV01, HV02 → HV01', 'At the moment'],
+    ['compare', 'pair', oneOwner, 'possible_owners of Data: HV01, HV02 → HV01', 'At the moment'],
     ['compare', 'pair', { 'Nodes.1.State': 'Paused' }, 'state of HV02: up → paused', 'is paused'],
     ['compare', 'pair', {}, 'speed of Heartbeat: 25Gbps', '25000'],
   ])('%s of %s with %j says "%s"', async (command, name, changes, said, unsaid) => {
@@ -143,7 +145,7 @@ describe('a cluster some time after it was built', () => {
   });
 
   it('gets the owners of a Cluster Shared Volume back from the script', async () => {
-    const { design, file } = filesOf('pair', { 'SharedVolumes.0.PossibleOwners': ['HV01'] });
+    const { design, file } = filesOf('pair', oneOwner);
     expect((await run(['compare', design, file, '--format', 'powershell'])).stdout).toMatch(
       /Get-ClusterSharedVolume -Name 'Data' \| Set-ClusterOwnerNode -Owners .*'HV01', 'HV02'/,
     );

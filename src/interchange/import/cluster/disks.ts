@@ -117,7 +117,9 @@ function sharedSizeOf(volume: Fields): number | undefined {
 }
 
 /** Storage Spaces Direct creates this volume for its own measurements ("Performance history for Storage Spaces Direct", Microsoft). */
-const ownVolume = /(?:^|\()ClusterPerformanceHistory\)?$/i;
+export function isSystemVolume(name: string): boolean {
+  return /(?:^|\()ClusterPerformanceHistory\)?$/i.test(name);
+}
 
 function disksOf(records: ClusterRecords, report: ImportReport): readonly ClusterDisk[] {
   const details = new Map(
@@ -135,7 +137,7 @@ function disksOf(records: ClusterRecords, report: ImportReport): readonly Cluste
       .filter((resource) => textProperty(resource, 'ResourceType')?.toLowerCase() === 'physical disk')
       .flatMap((resource) => textProperty(resource, 'Name') ?? []),
     ...(isDiskWitness ? [textProperty(quorum, 'QuorumResource') ?? ''] : []),
-  ].filter((name) => name !== '' && !ownVolume.test(name));
+  ].filter((name) => name !== '' && !isSystemVolume(name));
   const isDirect = records.cluster && flagProperty(records.cluster, 'S2DEnabled') === true;
   return [...new Map(names.map((name) => [name.toLowerCase(), name]))].map(([key, name]): ClusterDisk => {
     const disk = details.get(key);

@@ -31,9 +31,9 @@ import {
 
 type Values = Readonly<Record<string, DraftValue | undefined>>;
 
-/** The types of the core groups, which every cluster has (GroupType 1 to 5). */
+/** The types of the core groups, which every cluster has (GroupType 1 to 5), and of the group that manages a pool. */
 const coreGroupTypes: ReadonlySet<string> = new Set(
-  ['Cluster', 'AvailableStorage', 'Temporary', 'ClusterSharedVolume', 'ClusterStoragePool'].map((name) =>
+  ['Cluster', 'AvailableStorage', 'Temporary', 'ClusterSharedVolume', 'ClusterStoragePool', 'CoreSddc'].map((name) =>
     name.toLowerCase(),
   ),
 );
@@ -44,15 +44,23 @@ const groupTypes = {
   4: 'clustersharedvolume',
   5: 'clusterstoragepool',
   111: 'virtualmachine',
+  123: 'coresddc',
 };
 
 /** Their names, for inputs without the type. */
 const coreGroupNames = /^(?:Cluster Group|Available Storage)$/i;
 
-export function isOwnGroup(group: Fields): boolean {
+function isOwnGroup(group: Fields): boolean {
   const type = enumProperty(group, 'GroupType', groupTypes);
   const isOwn = type === undefined ? coreGroupNames.test(textProperty(group, 'Name') ?? '') : coreGroupTypes.has(type);
   return isOwn || flagProperty(group, 'IsCoreGroup') === true;
+}
+
+/** Returns the groups without those that the cluster keeps for itself. */
+export function roleRecords(records: ClusterRecords): readonly Fields[] {
+  const resourcesOf = resourcesByGroup(records);
+  const managesPool = (resource: Fields): boolean => resourceTypeKey(resource) === 'sddc management';
+  return records.groups.filter((group) => !isOwnGroup(group) && !resourcesOf(group).some(managesPool));
 }
 
 const priorities: Readonly<Record<string, string>> = {
@@ -220,9 +228,7 @@ function configurationOf(machine: Fields, resources: readonly Fields[]): Fields 
 export function importedGroupBlocks(sources: Sources): readonly Draft[] {
   const { records, disks, report } = sources;
   const resourcesOf = resourcesByGroup(records);
-  const groups = records.groups.filter(
-    (group) => !isOwnGroup(group) && !resourcesOf(group).some((one) => resourceTypeKey(one) === 'sddc management'),
-  );
+  const groups = roleRecords(records);
   const machines = new Machines(records.machines);
   const isMachine = (resource: Fields): boolean => resourceTypeKey(resource) === machineType;
   const names = new UniqueNames(
@@ -311,7 +317,8 @@ export function importedGroupBlocks(sources: Sources): readonly Draft[] {
       notes: isEmpty ? ['resources: not in the input'] : [],
       isPartial: !records.has('Resources'),
       hasFailed,
-      values: { ...values, owner },
+      // Only virtual machines have a resiliency period. Windows gives other roles the value 0.
+      values: { ...values, owner, ...(found.length === 0 && { resiliency_period: undefined }) },
       blocks: [
         ...others.map((one) => resourceBlock(one, records, rename, report)),
         ...found.flatMap((one) => clusteredBlocks(one, rename, sources)),
@@ -355,7 +362,7 @@ export function importedGroupBlocks(sources: Sources): readonly Draft[] {
   ];
 }
 
-function isMachineGroup(group: Fields): boolean {
+export function isMachineGroup(group: Fields): boolean {
   return enumProperty(group, 'GroupType', groupTypes) === 'virtualmachine';
 }
 

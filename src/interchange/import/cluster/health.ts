@@ -1,16 +1,17 @@
 /** What the files of a real cluster say beside the blocks of its design, and what they leave unknown. */
 
 import { availabilityGroupType } from '../../../model/replicas';
-import { distinct } from '../../../util/arrays';
+import { distinct, unique } from '../../../util/arrays';
 import { formatSome } from '../../../util/text';
 import { flagProperty, numberProperty, recordsProperty, textProperty, type Fields } from '../read/record';
 import type { TableName, Tables } from '../read/tables';
 import type { ImportReport } from '../remark';
-import { isOwnGroup } from './groups';
-import { describeProblem, findProblems, recordName, type Problem } from './problems';
+import { resourcesByGroup, roleRecords } from './groups';
+import { findServiceProblems, isPersistent } from './outages';
+import { describeProblems, findFailedElements, recordName, stateOf, type Problem } from './problems';
 import type { ClusterRecords } from './records';
 import { resourceTypeKey } from './resources';
-import { describeRestriction, findRestrictions, type Restriction } from './restrictions';
+import { describeRestriction, findRestrictions, restrictedVolumes, type Restriction } from './restrictions';
 import { versionOf, witnessOf } from './settings';
 import { findUplinks, type SwitchUplink } from './switches';
 
@@ -21,6 +22,16 @@ export interface ClusterHealth {
   readonly unknown: readonly string[];
   /** Those of them without which no failure counts as survived. */
   readonly essentialUnknown: readonly string[];
+  /** Those of them that the collector script cannot read even in a healthy cluster. They do not fail `--strict`. */
+  readonly unreadable: readonly string[];
+  /** What older collector scripts do not read. It counts as healthy. */
+  readonly notCollected: readonly string[];
+  /** The keys of the roles whose `PersistentState` is 1. */
+  readonly persistentRoles: ReadonlySet<string>;
+  /** The Cluster Shared Volumes of which the file has the access of the nodes. */
+  readonly volumesWithAccess: readonly string[];
+  /** The node on which each disk resource is online, by its name. */
+  readonly diskOwners: ReadonlyMap<string, string>;
   readonly uplinks: readonly SwitchUplink[];
   readonly hasInterfaceStates: boolean;
   readonly rulesOfUnknownStrictness: readonly string[];
@@ -46,10 +57,39 @@ function findDamage(tables: Tables): string | undefined {
 /** What these commands of the collector script return decides no failover. */
 const minorCommands = /^(?:Get-HotFix|Get-NetAdapter|Get-SRPartnership)$/;
 
+/** Get-VHD cannot open a shared disk that is in use, and the script leaves out command lines with arguments. */
+function usualWarnings({ machines, resources }: ClusterRecords): ReadonlySet<string> {
+  const sharedDisks = machines
+    .flatMap((machine) => recordsProperty(machine, 'HardDrives'))
+    .filter(
+      (drive) =>
+        flagProperty(drive, 'SupportPersistentReservations') === true || /\.vhds$/i.test(recordName(drive, 'Path')),
+    );
+  const applications = resources.filter((resource) => resourceTypeKey(resource) === 'generic application');
+  return new Set([
+    ...sharedDisks.map((drive) => `Get-VHD ${recordName(drive, 'Path')}`),
+    ...applications.map((resource) => `Parameters of ${recordName(resource)}`),
+  ]);
+}
+
+function hasAccess(volume: Fields): boolean {
+  return recordsProperty(volume, 'Access').length > 0;
+}
+
+function findNotCollected(records: ClusterRecords): readonly string[] {
+  const hasLinkStates = (node: Fields): boolean =>
+    recordsProperty(node, 'Adapters').some((adapter) => textProperty(adapter, 'Status') !== undefined);
+  const reached = records.nodes.filter((node) => flagProperty(node, 'Reached') !== false);
+  return [
+    !records.all('SharedVolumes').every(hasAccess) && 'the access of each node to the Cluster Shared Volumes',
+    !reached.every(hasLinkStates) && 'the link state of the adapters',
+  ].filter((text) => text !== false);
+}
+
 function findUnknown(
   records: ClusterRecords,
   problems: readonly Problem[],
-): Pick<ClusterHealth, 'unknown' | 'essentialUnknown'> {
+): Pick<ClusterHealth, 'unknown' | 'essentialUnknown' | 'unreadable'> {
   const { cluster, quorum, nodes, groups, resources } = records;
   const lacks = (property: string) => (record: Fields) => textProperty(record, property) === undefined;
   const about = (what: string, names: readonly string[]) =>
@@ -67,12 +107,24 @@ function findUnknown(
   const lacksLayouts = disks.some((disk) => recordsProperty(disk, 'Layouts').length === 0);
   const hasWitness = quorum !== undefined && !lacks('QuorumResource')(quorum);
   const witness = quorum && witnessOf(quorum, resources).resource;
-  const stateless = [...nodes, ...records.all('Networks'), ...shared, ...groups].filter(lacks('State'));
+  const roles = roleRecords(records);
+  const inPartialRoles = roles
+    .filter((role) => stateOf(role, 'group') === 'partial_online')
+    .flatMap(resourcesByGroup(records));
+  const stateless = [...nodes, ...records.all('Networks'), ...shared, ...groups, ...inPartialRoles].filter(
+    lacks('State'),
+  );
   const unreached = namesOf(nodes.filter((node) => flagProperty(node, 'Reached') === false));
   const warnings = records.all('Warnings').filter((warning) => !unreached.includes(recordName(warning, 'Node')));
   const commands = namesOf(warnings, 'What').filter((command) => !minorCommands.test(command));
   const poolHealth = hasPool && (lacksDisks || disks.some(lacks('HealthStatus'))) && 'the health of the pool';
-  const roles = groups.filter((group) => !isOwnGroup(group));
+  const usual = usualWarnings(records);
+  const resultOf = (some: readonly string[]) =>
+    about(
+      'the result of',
+      some.map((command) => `"${command}"`),
+    );
+  const withoutAccess = problems.filter(({ state }) => state === 'no_access').flatMap(({ node }) => node ?? []);
   const essentialUnknown = [
     (!records.lists('Disks') || problems.some(({ kind }) => kind === 'drive')) && poolHealth,
     resources.length === 0 && roles.length > 0 && 'the state of the resources',
@@ -81,6 +133,7 @@ function findUnknown(
     !records.has('Networks') && 'the state of the networks',
     !records.lists('SharedVolumes') && 'the state of the Cluster Shared Volumes',
     about('the state of', namesOf(stateless)),
+    about('whether roles can run on', withoutAccess),
     about(
       'the configuration of',
       unreached.filter((node) => !isDown(node)),
@@ -90,24 +143,47 @@ function findUnknown(
     poolHealth,
     hasPool && (lacksDisks || lacksLayouts) && 'the resiliency of the volumes',
     versionOf(records) === undefined && 'the release of Windows Server',
+    resultOf(commands.filter((command) => !usual.has(command))),
+  ].filter((text) => text !== false);
+  const diskResources = namesOf(ofType('physical disk'));
+  const withUnclearOwners = restrictedVolumes(records, shared)
+    .map(({ name }) => name)
+    .filter((name) => !diskResources.includes(name));
+  const unreadable = [
     ofType('storage replica').length > 0 && 'the state of Storage Replica',
     about('the synchronization of', namesOf(ofType(availabilityGroupType.toLowerCase()))),
-    about(
-      'the result of',
-      commands.map((command) => `"${command}"`),
-    ),
+    about('whether every node may own', withUnclearOwners),
+    resultOf(commands.filter((command) => usual.has(command))),
   ].filter((text) => text !== false);
-  return { unknown: distinct([...essentialUnknown, ...others]), essentialUnknown };
+  return { unknown: distinct([...essentialUnknown, ...others, ...unreadable]), essentialUnknown, unreadable };
+}
+
+/** The judgement of a role also says what the failure of its resource means. */
+function findProblems(records: ClusterRecords): readonly Problem[] {
+  const keyOf = ({ kind, name, node }: Problem): string => [kind, name, node].join('\n');
+  const ofServices = findServiceProblems(records);
+  const judged = new Set(ofServices.map(keyOf));
+  return [...unique(findFailedElements(records), keyOf).filter((found) => !judged.has(keyOf(found))), ...ofServices];
 }
 
 export function readHealth(tables: Tables, records: ClusterRecords): ClusterHealth {
   const problems = findProblems(records);
+  const onlineDisks = records.resources.filter(
+    (resource) => resourceTypeKey(resource) === 'physical disk' && stateOf(resource, 'resource') === 'online',
+  );
   const hasLostVote = (node: Fields): boolean =>
     numberProperty(node, 'NodeWeight') === 1 && numberProperty(node, 'DynamicWeight') === 0;
   return {
     problems,
     restrictions: findRestrictions(records),
     ...findUnknown(records, problems),
+    notCollected: findNotCollected(records),
+    persistentRoles: new Set(records.groups.filter(isPersistent).map((role) => recordName(role).toLowerCase())),
+    volumesWithAccess: records
+      .all('SharedVolumes')
+      .filter(hasAccess)
+      .map((volume) => recordName(volume)),
+    diskOwners: new Map(onlineDisks.map((disk) => [recordName(disk), recordName(disk, 'OwnerNode')])),
     uplinks: findUplinks(records),
     hasInterfaceStates: records.all('NetworkInterfaces').some((record) => textProperty(record, 'State') !== undefined),
     rulesOfUnknownStrictness: records
@@ -130,11 +206,8 @@ export function reportHealth({ problems, restrictions }: ClusterHealth, report: 
   const isKept = ({ kind, state }: Problem): boolean => kind === 'node' && (state === 'down' || state === 'paused');
   const isOffline = ({ kind, state }: Problem): boolean => kind === 'group' && state === 'offline';
   const add = (some: readonly Problem[], consequence: string): void => {
-    const clauses = formatSome(
-      some.map((problem) => describeProblem(problem)),
-      maxNamed,
-    );
-    const names = some.map(({ name }) => name);
+    const clauses = formatSome(describeProblems(some), maxNamed);
+    const names = distinct(some.map(({ name }) => name));
     if (some.length > 0)
       report.add('failed', formatSome(names), `In the cluster, ${clauses}. ${consequence}`, { firstName: names[0] });
   };

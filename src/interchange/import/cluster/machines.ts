@@ -35,6 +35,26 @@ export interface MachineBlock {
 /** The states of a virtual machine in Hyper-V, by their numbers. */
 export const machineStates: Readonly<Record<number, string>> = { 2: 'running', 3: 'off', 6: 'saved', 9: 'paused' };
 
+/** The other values of VMState in which a virtual machine can remain. */
+const rareStates: Readonly<Record<number, string>> = {
+  32779: 'fastsaved',
+  32783: 'hibernated',
+  32785: 'runningcritical',
+  32786: 'offcritical',
+  32788: 'savedcritical',
+  32789: 'pausedcritical',
+  32795: 'fastsavedcritical',
+};
+
+const allStates = { ...machineStates, ...rareStates };
+
+/** Hyper-V calls a state critical if the virtual machine has lost its storage. */
+export function machineStateOf(machine: Fields): { readonly state: string; readonly isCritical: boolean } {
+  const value = enumProperty(machine, 'State', allStates) ?? '';
+  const state = value.replace(/-?critical$/, '');
+  return { state: state === 'fastsaved' || state === 'hibernated' ? 'saved' : state, isCritical: state !== value };
+}
+
 const filePath = /^(?:[A-Z]:\\|\\\\)/i;
 
 function vhdBlock(drive: InputValue): Draft | undefined {
@@ -99,7 +119,7 @@ export function withoutUnusableMachines(tables: Tables, report: ImportReport): T
   if (!machines || tables.size > 1) return tables;
   const judge = (machine: Fields): { readonly name: string; readonly flaw: Flaw | undefined } => {
     const size = (property: string): number | undefined => wholeMegabytes(numberProperty(machine, property));
-    const state = enumProperty(machine, 'State', machineStates);
+    const { state } = machineStateOf(machine);
     const figures = {
       memory: present(size('MemoryStartup') ?? size('MemoryAssigned')),
       processors: present(numberProperty(machine, 'ProcessorCount')),
@@ -180,7 +200,7 @@ export function machineBlock(
       (names) =>
         `ISO files mounted in ${names} are not part of the design. Eject them, so that the virtual machine can start on every node.`,
     );
-  const state = enumProperty(machine, 'State', machineStates);
+  const { state } = machineStateOf(machine);
   const timeout = numberProperty(machine, 'AutomaticCriticalErrorActionTimeout');
   const monitored = recordsProperty(machine, 'NetworkAdapters').flatMap(
     (one) => flagProperty(one, 'ClusterMonitored') ?? [],

@@ -1,33 +1,37 @@
-/** Finds what has failed in a real cluster. A state that is not known here counts as a failure. */
+/** Finds what has failed in the infrastructure of a real cluster. A state that is not known here counts as a failure. */
 
-import { unique } from '../../../util/arrays';
+import { groupBy, present } from '../../../util/arrays';
+import { formatSome } from '../../../util/text';
 import { plainText } from '../draft';
-import {
-  entryOf,
-  enumProperty,
-  flagProperty,
-  numberProperty,
-  recordsProperty,
-  textProperty,
-  type Fields,
-} from '../read/record';
-import { isOwnGroup, resourcesByGroup } from './groups';
+import { entryOf, enumProperty, flagProperty, recordsProperty, textProperty, type Fields } from '../read/record';
 import { networkRoles } from './nodes';
-import { nodeKey, type ClusterRecords } from './records';
+import type { ClusterRecords } from './records';
 import { resourceTypeKey } from './resources';
 import { witnessOf } from './settings';
-import { isDisconnectedSwitch } from './switches';
+import { hasLostLink, hasLostUplinks, networksOfAdapter, usableSwitches } from './switches';
 
 /** An element that was not in its healthy state when the cluster was collected. */
 export interface Problem {
-  readonly kind: 'node' | 'witness' | 'network' | 'disk' | 'drive' | 'group' | 'resource' | 'virtual_machine';
+  readonly kind:
+    | 'node'
+    | 'witness'
+    | 'network'
+    | 'adapter'
+    | 'virtual_switch'
+    | 'disk'
+    | 'drive'
+    | 'group'
+    | 'resource'
+    | 'virtual_machine';
   readonly name: string;
   /** In lower case. */
   readonly state: string;
-  /** Set if only this node has lost the network. */
+  /** Set if only this node is affected. */
   readonly node?: string;
   /** Whether users lack a service already. */
   readonly isOutage: boolean;
+  /** Whether it fails `--strict` even if it is no outage. */
+  readonly failsStrict?: boolean;
 }
 
 /** The enumerations of the modules FailoverClusters and Storage. */
@@ -38,11 +42,12 @@ const states = {
   interface: { 0: 'unavailable', 1: 'failed', 2: 'unreachable', 3: 'up' },
   group: { 0: 'online', 1: 'offline', 2: 'failed', 3: 'partial_online', 4: 'pending' },
   resource: { 2: 'online', 3: 'offline', 4: 'failed', 128: 'pending', 129: 'online_pending', 130: 'offline_pending' },
+  access: { 0: 'unavailable', 1: 'paused', 2: 'direct', 3: 'file_system_redirected', 4: 'block_redirected' },
   health: { 0: 'healthy', 1: 'warning', 2: 'unhealthy' },
 } as const;
 
 /** Undefined if the input has no state. */
-function stateOf(record: Fields, kind: keyof typeof states, property = 'State'): string | undefined {
+export function stateOf(record: Fields, kind: keyof typeof states, property = 'State'): string | undefined {
   if (textProperty(record, property) === undefined) return undefined;
   return plainText(enumProperty(record, property, states[kind]) ?? 'unknown');
 }
@@ -51,7 +56,7 @@ export function recordName(record: Fields, property = 'Name'): string {
   return plainText(textProperty(record, property) ?? '');
 }
 
-function problem(kind: Problem['kind'], name: string, state: string, isOutage = false): Problem {
+export function problem(kind: Problem['kind'], name: string, state: string, isOutage = false): Problem {
   return { kind, name, state, isOutage };
 }
 
@@ -81,6 +86,44 @@ function networkProblems(records: ClusterRecords, downNodes: readonly string[]):
   });
 }
 
+/** An adapter that nothing uses needs no link. */
+function linkProblems(records: ClusterRecords, node: Fields): readonly Problem[] {
+  const isUsed = (adapter: Fields): boolean =>
+    textProperty(adapter, 'SwitchName', 'Team') !== undefined || networksOfAdapter(records, node, adapter).length > 0;
+  const adapters = recordsProperty(node, 'Adapters').filter(hasLostLink).filter(isUsed);
+  const switches = usableSwitches(records, node).filter((name) => hasLostUplinks(node, name));
+  return [
+    ...switches.map((name) => problem('virtual_switch', plainText(name), 'no_link')),
+    ...adapters.map((adapter) => problem('adapter', recordName(adapter, 'Adapter'), 'no_link')),
+  ].map((found) => ({ ...found, node: recordName(node) }));
+}
+
+/**
+ * Of the reasons for redirected access, only NoDiskConnectivity is a fault. The nodes of a pool, and those at the other
+ * copy of a replicated volume, need no path of their own.
+ */
+function lacksPath({ cluster }: ClusterRecords, access: Fields): boolean {
+  if (cluster && flagProperty(cluster, 'S2DEnabled') === true) return false;
+  const reasons = recordName(access, 'BlockRedirectedIOReason').split(', ');
+  return reasons.includes('NoDiskConnectivity') && !reasons.includes('VolumeReplicationEnabled');
+}
+
+const workingAccess: readonly string[] = ['direct', 'file_system_redirected', 'block_redirected'];
+
+/** Finds the running nodes that reach an online Cluster Shared Volume only through another node, or not at all. */
+function accessProblems(records: ClusterRecords, downNodes: readonly string[]): readonly Problem[] {
+  const online = records.all('SharedVolumes').filter((volume) => stateOf(volume, 'resource') === 'online');
+  return online.flatMap((volume) =>
+    recordsProperty(volume, 'Access').flatMap((access) => {
+      const node = plainText(records.nodeNamed(textProperty(access, 'Node')) ?? '');
+      if (node === '' || downNodes.includes(node)) return [];
+      const works = workingAccess.includes(stateOf(access, 'access', 'StateInfo') ?? 'unknown');
+      if (works && !lacksPath(records, access)) return [];
+      return { ...problem('disk', recordName(volume), works ? 'no_path' : 'no_access'), node };
+    }),
+  );
+}
+
 function storageProblems(records: ClusterRecords): readonly Problem[] {
   const shared = records.all('SharedVolumes').flatMap((volume) => {
     const state = stateOf(volume, 'resource') ?? 'online';
@@ -105,74 +148,42 @@ function storageProblems(records: ClusterRecords): readonly Problem[] {
 }
 
 /** An administrator can take a resource offline, and one that moves is pending. */
-function hasResourceFailed(resource: Fields): boolean {
+export function hasResourceFailed(resource: Fields): boolean {
   const state = stateOf(resource, 'resource') ?? 'online';
   return state === 'failed' || !Object.values<string>(states.resource).includes(state);
 }
 
-function resourceProblem(resource: Fields): Problem {
+export function resourceProblem(resource: Fields): Problem {
   const type = resourceTypeKey(resource);
   const kind = type === 'physical disk' ? 'disk' : 'resource';
   return problem(kind, recordName(resource), stateOf(resource, 'resource') ?? 'unknown', type === 'storage pool');
 }
 
-function roleProblems(role: Fields, failedResources: readonly Fields[]): readonly Problem[] {
-  const state = stateOf(role, 'group') ?? 'online';
-  // A role can have an address in each subnet, and needs only one.
-  const isAddress = (resource: Fields): boolean => /^ip(?:v6)? address$/.test(resourceTypeKey(resource));
-  const lacksResource = failedResources.some((resource) => state !== 'online' || !isAddress(resource));
-  if (lacksResource && state !== 'offline') return [problem('group', recordName(role), 'failed', true)];
-  // Stopping a role clears its persistent state.
-  const shouldRun = flagProperty(role, 'PersistentState') === true && numberProperty(role, 'Priority') !== 0;
-  if (state === 'online' || (state === 'offline' && !shouldRun)) return [];
-  return [problem('group', recordName(role), state, state !== 'pending' && state !== 'partial_online')];
-}
-
-function isDisconnected(records: ClusterRecords, machine: Fields): boolean {
-  const host = records.nodes.find((node) => nodeKey(recordName(node)) === nodeKey(recordName(machine, 'ComputerName')));
-  const switches = recordsProperty(machine, 'NetworkAdapters').flatMap(
-    (adapter) => textProperty(adapter, 'SwitchName') ?? [],
-  );
-  return host !== undefined && switches.some((name) => isDisconnectedSwitch(records, host, name));
-}
-
-/** Hyper-V calls a state critical if the virtual machine has lost its storage. */
-function machineProblems(records: ClusterRecords): readonly Problem[] {
-  return records.machines.flatMap((machine) => {
-    const name = recordName(machine);
-    const state = recordName(machine, 'State').toLowerCase();
-    if (state.endsWith('critical')) return problem('virtual_machine', name, 'critical', true);
-    if (state === 'running' && isDisconnected(records, machine))
-      return problem('virtual_machine', name, 'disconnected', true);
-    return [];
-  });
-}
-
-export function findProblems(records: ClusterRecords): readonly Problem[] {
+export function findFailedElements(records: ClusterRecords): readonly Problem[] {
   const nodes = nodeProblems(records);
   const downNodes = nodes.filter(({ state }) => state !== 'paused').map(({ name }) => name);
   const witness = records.quorum && witnessOf(records.quorum, records.resources).resource;
   const witnessState = (witness && stateOf(witness, 'resource')) ?? 'online';
-  const resourcesOf = resourcesByGroup(records);
   // The role of a virtual machine stands for its resources.
   const resources = records.resources.filter(
     (resource) => resource !== witness && !resourceTypeKey(resource).startsWith('virtual machine'),
   );
-  const all = [
+  return [
     ...(witness && witnessState !== 'online' ? [problem('witness', recordName(witness), witnessState)] : []),
     ...nodes,
     ...networkProblems(records, downNodes),
+    ...records.nodes.flatMap((node) => linkProblems(records, node)),
     ...resources.filter(hasResourceFailed).map(resourceProblem),
     ...storageProblems(records),
-    ...records.groups
-      .filter((group) => !isOwnGroup(group))
-      .flatMap((role) => roleProblems(role, resourcesOf(role).filter(hasResourceFailed))),
-    ...machineProblems(records),
+    ...accessProblems(records, downNodes),
   ];
-  return unique(all, ({ kind, name, node }) => [kind, name, node].join('\n'));
 }
 
-const nouns: Readonly<Record<string, string>> = { group: 'role', virtual_machine: 'virtual machine' };
+const nouns: Readonly<Record<string, string>> = {
+  group: 'role',
+  virtual_machine: 'virtual machine',
+  virtual_switch: 'virtual switch',
+};
 
 const predicates: Readonly<Record<string, string>> = {
   failed: 'has failed',
@@ -182,16 +193,44 @@ const predicates: Readonly<Record<string, string>> = {
   degraded: 'is degraded',
   warning: 'is unhealthy',
   disconnected: 'is on a virtual switch without a network',
+  without_switch: 'is not connected to its designed virtual switch',
   stopped: 'does not run',
   missing: 'is missing',
 };
 
 const knownStates: ReadonlySet<string> = new Set(Object.values(states).flatMap((words) => Object.values(words)));
 
-/** Returns `its witness has failed` or `node HV-02 is paused`. */
-export function describeProblem({ kind, name, state, node }: Problem, witness = 'the witness'): string {
-  if (node !== undefined) return `${node} has lost network ${name}`;
+const lacksOfNodes: Readonly<Record<string, string>> = {
+  no_link: 'no link on',
+  no_path: 'no storage path to',
+  no_access: 'no access to',
+};
+
+/**
+ * Returns `its witness has failed` or `node HV-02 is paused`. `nodes`: all that have the same problem with the element.
+ */
+export function describeProblem(
+  { kind, name, state, node }: Problem,
+  witness = 'the witness',
+  nodes: readonly string[] = present(node),
+): string {
   const subject = kind === 'witness' ? witness : `${entryOf(nouns, kind) ?? kind} ${name}`;
+  if (nodes.length > 0)
+    return `${formatSome(nodes)} ${nodes.length > 1 ? 'have' : 'has'} ${entryOf(lacksOfNodes, state) ?? 'lost'} ${subject}`;
   const plain = knownStates.has(state) ? `is ${state.replaceAll('_', ' ')}` : `is in the unknown state "${state}"`;
   return `${subject} ${entryOf(predicates, state) ?? plain}`;
+}
+
+/** Returns a clause for each problem. Nodes that have lost the same element share one. */
+export function describeProblems(problems: readonly Problem[], witness?: string): readonly string[] {
+  const alike = groupBy(problems, (found) =>
+    found.node === undefined ? found : [found.kind, found.name, entryOf(lacksOfNodes, found.state)].join('\n'),
+  );
+  return Array.from(alike.values(), (some) =>
+    describeProblem(
+      some[0],
+      witness,
+      some.flatMap(({ node }) => present(node)),
+    ),
+  );
 }

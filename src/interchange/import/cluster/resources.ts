@@ -47,13 +47,17 @@ export function ownersIn(record: Fields, list: string, { nodeNamed }: ClusterRec
   return namesProperty(record, list).map((name) => nodeNamed(name) ?? name);
 }
 
+export function restartActionOf(resource: Fields): string | undefined {
+  return enumProperty(resource, 'RestartAction', { 0: 'none', 1: 'restart', 2: 'restart_and_fail_over' });
+}
+
 /** Attributes that every resource has. */
 function commonValues(resource: Fields, records: ClusterRecords): Values {
   const owners = ownersIn(resource, 'PossibleOwners', records);
   const isEveryNode = records.nodes.every((node) => owners.includes(textProperty(node, 'Name') ?? ''));
   return {
     possible_owners: owners.length === 0 ? undefined : isEveryNode ? null : owners,
-    restart_action: enumProperty(resource, 'RestartAction', { 0: 'none', 1: 'restart', 2: 'restart_and_fail_over' }),
+    restart_action: restartActionOf(resource),
     restart_threshold: numberProperty(resource, 'RestartThreshold'),
     restart_period: numberProperty(resource, 'RestartPeriod'),
     restart_delay: numberProperty(resource, 'RestartDelay'),

@@ -3,7 +3,7 @@
 import { present, unique } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import { plainText } from '../draft';
-import { numberProperty, recordsProperty } from '../read/record';
+import { numberProperty, recordsProperty, type Fields } from '../read/record';
 import { resiliencyOf } from './pools';
 import { recordName } from './problems';
 import type { ClusterRecords } from './records';
@@ -30,16 +30,24 @@ function localIsoFiles({ machines }: ClusterRecords): readonly Restriction[] {
   );
 }
 
-function volumeOwners(records: ClusterRecords): readonly Restriction[] {
-  const volumes = records.all('SharedVolumes');
-  const names = new Set(volumes.map((volume) => recordName(volume)));
-  const restricted = [...volumes, ...records.resources.filter((resource) => names.has(recordName(resource)))]
+/** Returns those of some Cluster Shared Volumes whose owner list lacks a node. */
+export function restrictedVolumes(records: ClusterRecords, volumes: readonly Fields[]): readonly Restriction[] {
+  const restricted = volumes
     .map((record) => {
       const owners = ownersIn(record, 'PossibleOwners', records).map(plainText);
       return { kind: 'volume_owners', name: recordName(record), owners } as const;
     })
     .filter(({ owners }) => owners.length > 0 && records.nodes.some((node) => !owners.includes(recordName(node))));
   return unique(restricted, ({ name }) => name);
+}
+
+/** Only for a resource is Get-ClusterOwnerNode documented to return possible owners, and not preferred ones. */
+function volumeOwners(records: ClusterRecords): readonly Restriction[] {
+  const names = new Set(records.all('SharedVolumes').map((volume) => recordName(volume)));
+  return restrictedVolumes(
+    records,
+    records.resources.filter((resource) => names.has(recordName(resource))),
+  );
 }
 
 /** Simple volumes and single parity. */

@@ -29,6 +29,16 @@ export function isDisconnectedSwitch({ nodes }: ClusterRecords, node: Fields, na
   return lacksAdapters && nodes.some((other) => adaptersOf(other, name).length > 0);
 }
 
+export function hasLostLink(adapter: Fields): boolean {
+  return (textProperty(adapter, 'Status')?.toLowerCase() ?? 'up') !== 'up';
+}
+
+/** Checks whether a virtual switch has adapters on a node, but none with a link. */
+export function hasLostUplinks(node: Fields, name: string): boolean {
+  const adapters = adaptersOf(node, name);
+  return adapters.length > 0 && adapters.every(hasLostLink);
+}
+
 /** Returns the names of the virtual switches of a node, without the disconnected ones. */
 export function usableSwitches(records: ClusterRecords, node: Fields): readonly string[] {
   return recordsProperty(node, 'Switches')

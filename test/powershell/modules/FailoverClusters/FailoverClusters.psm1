@@ -377,6 +377,16 @@ function Add-ClusterSharedVolume {
     $lab.SharedVolumes.Add(($volume | Add-Member -PassThru ScriptProperty Name { $this.Resource.Name } { $this.Resource.Name = $args[0] }))
 }
 function Get-ClusterSharedVolume { param([string[]] $Name) Get-Named (Get-Running).SharedVolumes $Name }
+function Get-ClusterSharedVolumeState {
+    param([Parameter(ValueFromPipeline)] $InputObject)
+    $lab = Get-Running
+    foreach ($node in $lab.Nodes) {
+        $state, $reason = if ($lab.NodesWithoutPath -contains $node.Name) { 'BlockRedirected', 'NoDiskConnectivity' } else { 'Direct', 'NotBlockRedirected' }
+        [pscustomobject] @{
+            Name = $InputObject.Name; Node = $node.Name; StateInfo = $state; BlockRedirectedIOReason = $reason; FileSystemRedirectedIOReason = 'NotFileSystemRedirected'
+        }
+    }
+}
 
 function Get-ClusterQuorum { [pscustomobject] @{ QuorumType = (Get-Running).QuorumType; QuorumResource = (Get-Running).Witness } }
 function Set-ClusterQuorum {

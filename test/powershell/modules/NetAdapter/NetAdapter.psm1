@@ -7,6 +7,7 @@ function Get-NetAdapter {
     foreach ($name in $names) {
         [pscustomobject] @{
             Name = $name; InterfaceDescription = "Card $name"; InterfaceIndex = 1 + $names.IndexOf($name); DeviceID = "{$name}"; HardwareInterface = $name -like 'NIC*'
+            Status = if ($global:Lab.AdaptersWithoutLink -contains "$env:COMPUTERNAME $name") { 'Disconnected' } else { 'Up' }
         }
     }
 }

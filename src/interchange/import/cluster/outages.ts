@@ -1,0 +1,119 @@
+/** Finds the roles and virtual machines of a real cluster that do not serve, as far as that shows without a design. */
+
+import type { Resource } from '../../../model/elements';
+import { availabilityGroupType } from '../../../model/replicas';
+import { missingResources, resourcesLostBy } from '../../../run/partial-roles';
+import { flagProperty, guidProperty, numberProperty, textProperty, type Fields } from '../read/record';
+import { isMachineGroup, resourcesByGroup, roleRecords } from './groups';
+import { machineStateOf } from './machines';
+import { hasResourceFailed, problem, recordName, resourceProblem, stateOf, type Problem } from './problems';
+import { connectedSwitches, nodeKey, type ClusterRecords } from './records';
+import { operandsOf, parametersOf, resourceTypeKey, restartActionOf } from './resources';
+import { hasLostUplinks, isDisconnectedSwitch } from './switches';
+
+/** Tells addresses, names and disks from services. */
+function kindOf(resource: Fields): Resource['kind'] {
+  const type = resourceTypeKey(resource);
+  if (type.endsWith(' address')) return 'ip_address';
+  if (type.endsWith('network name')) return 'network_name';
+  return type === 'physical disk' ? 'physical_disk' : 'resource';
+}
+
+function isOfMachine(resource: Fields): boolean {
+  return ['virtual machine', 'virtual machine configuration'].includes(resourceTypeKey(resource));
+}
+
+function isDatabase(resource: Fields): boolean {
+  return ['sql server', availabilityGroupType.toLowerCase()].includes(resourceTypeKey(resource));
+}
+
+function isDown(resource: Fields): boolean {
+  return hasResourceFailed(resource) || stateOf(resource, 'resource') === 'offline';
+}
+
+/** Stopping a role clears its persistent state. */
+export function isPersistent(role: Fields): boolean {
+  return flagProperty(role, 'PersistentState') === true;
+}
+
+/** Judges a role by its own state, if no resource explains that. */
+function stateProblems(role: Fields): readonly Problem[] {
+  const state = stateOf(role, 'group') ?? 'online';
+  if (state === 'online' || state === 'offline') return [];
+  return [problem('group', recordName(role), state, state !== 'pending' && state !== 'partial_online')];
+}
+
+/** A role may keep its persistent state when its guest shuts down, so only a design says whether it should run. */
+function machineRoleProblems(role: Fields, resources: readonly Fields[]): readonly Problem[] {
+  if (!resources.some(hasResourceFailed)) return stateProblems(role);
+  const isOutage = resources.filter(isOfMachine).some(isDown);
+  return [problem('group', recordName(role), isOutage ? 'failed' : 'partial_online', isOutage)];
+}
+
+/** Of the resources that a role lacks, only those count as the outage that wait for no other. */
+function lostResourceProblems(lost: readonly Fields[], isOutage: boolean): readonly Problem[] {
+  const names = new Set(lost.map((resource) => textProperty(resource, 'Name')));
+  return lost.map((resource) => {
+    const providers = operandsOf(textProperty(resource, 'DependencyExpression') ?? '');
+    const isCause = isOutage && !providers.some((name) => names.has(name));
+    if (!hasResourceFailed(resource)) return problem('resource', recordName(resource), 'offline', isCause);
+    const affectsRole = restartActionOf(resource) === 'restart_and_fail_over';
+    return { ...resourceProblem(resource), isOutage: isCause, failsStrict: affectsRole };
+  });
+}
+
+function otherRoleProblems(role: Fields, records: readonly Fields[]): readonly Problem[] {
+  const name = recordName(role);
+  const state = stateOf(role, 'group');
+  if (state === 'offline')
+    return isPersistent(role) && numberProperty(role, 'Priority') !== 0 ? [problem('group', name, state, true)] : [];
+  const resources = records.map((record) => ({ kind: kindOf(record), record }));
+  // The resources of a role that moves are offline for a moment.
+  const isMoving = state === 'pending' && !records.some(hasResourceFailed);
+  const isOnline = ({ record }: { readonly record: Fields }): boolean => isMoving || !isDown(record);
+  const lost = missingResources(resources, isOnline).map(({ record }) => record);
+  if (lost.length === 0) return stateProblems(role);
+  // A share or a telemetry service beside a database does not replace it.
+  const serves = resourcesLostBy({ resources }, isOnline, () => true).length > 0 && !lost.some(isDatabase);
+  const hasFailed = !serves && (state === 'failed' || lost.some(hasResourceFailed));
+  return [
+    problem('group', name, hasFailed ? 'failed' : 'partial_online', !serves),
+    ...lostResourceProblems(lost, !serves),
+  ];
+}
+
+function isDisconnected(records: ClusterRecords, machine: Fields): boolean {
+  const host = records.nodes.find((node) => nodeKey(recordName(node)) === nodeKey(recordName(machine, 'ComputerName')));
+  if (!host) return false;
+  const switches = connectedSwitches(machine) ?? [];
+  return switches.some((name) => isDisconnectedSwitch(records, host, name) || hasLostUplinks(host, name));
+}
+
+function hasRole({ resources }: ClusterRecords, machine: Fields): boolean {
+  if (flagProperty(machine, 'IsClustered') !== false) return true;
+  const id = guidProperty(machine, 'Id', 'VMId');
+  return id !== undefined && resources.some((resource) => guidProperty(parametersOf(resource), 'VmId') === id);
+}
+
+function machineProblems(records: ClusterRecords, machine: Fields): readonly Problem[] {
+  const name = recordName(machine);
+  const { state, isCritical } = machineStateOf(machine);
+  if (isCritical) {
+    const isUnused = (state === 'off' || state === 'saved') && !hasRole(records, machine);
+    return [problem('virtual_machine', name, 'critical', !isUnused)];
+  }
+  if (state === 'paused') return [problem('virtual_machine', name, state)];
+  if (state === 'running' && isDisconnected(records, machine))
+    return [problem('virtual_machine', name, 'disconnected', true)];
+  return [];
+}
+
+export function findServiceProblems(records: ClusterRecords): readonly Problem[] {
+  const resourcesOf = resourcesByGroup(records);
+  const ofRoles = roleRecords(records).flatMap((role) => {
+    const resources = resourcesOf(role);
+    const hasMachines = isMachineGroup(role) || resources.some(isOfMachine);
+    return hasMachines ? machineRoleProblems(role, resources) : otherRoleProblems(role, resources);
+  });
+  return [...ofRoles, ...records.machines.flatMap((machine) => machineProblems(records, machine))];
+}

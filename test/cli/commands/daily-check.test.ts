@@ -1,0 +1,171 @@
+// @module-tag slow
+
+import { describe, expect, it } from 'vitest';
+import { machine, type Json } from '../../interchange/import/collected';
+import { put, run, temporaryFolder } from '../run';
+import { changedFile, clusters } from './real-cluster';
+
+const folder = temporaryFolder();
+
+/** The role DB, with the states of the resources that are not online. */
+function database(states: Json, role: Json = { State: 'PartialOnline' }): Json {
+  const resources = [
+    ['IP', 'IP Address', ''],
+    ['IP2', 'IP Address', ''],
+    ['Listener', 'Network Name', '[IP] or [IP2]'],
+    ['Engine', 'SQL Server Availability Group', '[Listener]'],
+    ['Agent', 'Generic Service', '[Engine]'],
+    ['Telemetry', 'Generic Service', ''],
+  ] as const;
+  const records = resources.map(([Name, ResourceType, DependencyExpression], index): [string, Json] => [
+    `Resources.${5 + index}`,
+    {
+      Name,
+      ResourceType,
+      DependencyExpression,
+      OwnerGroup: 'DB',
+      State: states[Name] ?? 'Online',
+      RestartAction: Name === 'Telemetry' ? 1 : 2,
+    },
+  ]);
+  const group = { Name: 'DB', OwnerNode: 'HV01', ResiliencyPeriod: 0, ...role };
+  return { 'Groups.2': group, ...Object.fromEntries(records) };
+}
+
+function access(StateInfo: string, BlockRedirectedIOReason = 'NotBlockRedirected'): Json {
+  const direct = { Node: 'HV01', StateInfo: 'Direct' };
+  return { 'SharedVolumes.0.Access': [direct, { Node: 'HV02', StateInfo, BlockRedirectedIOReason }] };
+}
+
+function uplinks(...states: readonly string[]): Json {
+  return {
+    'Nodes.0.Adapters': states.map((Status, index) => ({ Adapter: `P${index + 1}`, SwitchName: 'VMs', Status })),
+  };
+}
+
+function besideIscsi(first: string, second: string): Json {
+  return {
+    'Disks.0.BusType': 'iSCSI',
+    'Networks.2': { Name: 'Other', Role: 'None', State: 'Partitioned' },
+    'NetworkInterfaces.4': { Node: 'HV01', Network: 'Other', State: first },
+    'NetworkInterfaces.5': { Node: 'HV02', Network: 'Other', State: second },
+  };
+}
+
+const off = { 'Groups.0.State': 'Offline', 'VMs.0.State': 'Off' };
+const noPath = access('BlockRedirected', 'NoDiskConnectivity');
+const secondVolume = {
+  'SharedVolumes.1': { Name: 'More', FriendlyVolumeName: 'C:\\ClusterStorage\\Volume2', State: 'Online' },
+  'Disks.1': { Resource: 'More', BusType: 'SAS' },
+};
+const leftover = (State: string): Json => ({ 'VMs.2': machine('Old', { State, IsClustered: false }) });
+const failedHistory = {
+  'Groups.2': { Name: 'SDDC Group', GroupType: 'CoreSddc', State: 'Failed' },
+  'Resources.5': {
+    Name: 'ClusterPerformanceHistory',
+    ResourceType: 'Physical Disk',
+    OwnerGroup: 'SDDC Group',
+    State: 'Failed',
+  },
+};
+const sharedDisk = {
+  'VMs.0.HardDrives.1': { Path: 'C:\\ClusterStorage\\Volume1\\a.vhds' },
+  Warnings: [{ Node: 'HV01', What: 'Get-VHD C:\\ClusterStorage\\Volume1\\a.vhds' }],
+};
+
+const pair = clusters.pair.design;
+const designs = {
+  pair,
+  pool: clusters.pool.design,
+  tier: `${pair.replace('group SQL {', '$& tier = Gold ')}tier Gold { rto = 1h  rpo = 1h }`,
+  both: `${pair}application Shop { needs = SQL and Web }`,
+  either: `${pair}application Shop { needs = SQL or Web }`,
+  role: `${pair}group DB { generic_service Agent }`,
+  agent: `${pair}group DB { generic_service Agent }\napplication Jobs { needs = Agent }`,
+  old: `${pair}virtual_machine Old { host = HV01  memory = 4GB }`,
+  onePath: pair.replace('storage Store', '$& { nodes = [HV01] }'),
+  cabled: `${pair}switch S1\nswitch S2`
+    .replace('quorum', 'must_survive = [switch]  quorum')
+    .replace(
+      '64GB',
+      '$&  adapter P1 { networks = [LAN, Heartbeat]  switch = S1 }  adapter P2 { networks = [LAN, Heartbeat]  switch = S2 }',
+    ),
+};
+
+describe('the daily check', () => {
+  // The statuses are those without the design, with it, and with --strict too. The headline is that with the design.
+  // prettier-ignore
+  it.each<readonly [string, keyof typeof designs, Json, string, string]>([
+    ['a healthy cluster', 'pair', {}, '000', 'survives any one node'],
+    ['a healthy database', 'pair', database({ IP2: 'Offline' }, { State: 'Online' }), '000', 'synchronization'],
+    ['a shared virtual disk', 'pair', sharedDisk, '000', 'survives'],
+    ['an offline database', 'pair', database({ Engine: 'Offline', Agent: 'Offline' }), '111', 'online and resource Engine is offline.'],
+    ['an offline name', 'pair', database({ Listener: 'Offline' }), '111', 'resource Listener is offline'],
+    ['a role that moves', 'pair', database({ Engine: 'Offline' }, { State: 'Pending' }), '000', 'is pending'],
+    ['failed telemetry', 'role', database({ Telemetry: 'Failed' }, { State: 'Failed' }), '000', 'resource Telemetry has failed'],
+    ['a failure that affects its role', 'pair', database({ Agent: 'Failed' }), '001', 'resource Agent has failed'],
+    ['a resource of an application', 'agent', database({ Agent: 'Offline' }), '011', 'outage: resource Agent is offline'],
+    ['a stopped role', 'role', database({}, { State: 'Offline' }), '001', 'role DB does not run'],
+    ['a persistent role', 'pair', database({}, { State: 'Offline', PersistentState: 1 }), '111', 'role DB is offline'],
+    ['a VM that is off', 'pair', off, '001', 'but virtual machine SQL does not run'],
+    ['a saved VM', 'pair', { 'VMs.0.State': 'FastSaved' }, '001', 'SQL does not run'],
+    ['a paused VM', 'pair', { 'VMs.0.State': 'Paused' }, '001', 'SQL is paused'],
+    ['a VM that moves', 'tier', { 'VMs.0.State': 'Saved', 'Groups.0.State': 'Pending' }, '000', 'is pending'],
+    ['a persistent VM', 'pair', { ...off, 'Groups.0.PersistentState': 1 }, '011', 'has an outage'],
+    ['a VM with a tier', 'tier', off, '011', 'has an outage'],
+    ['a needed VM', 'both', { 'VMs.0.State': 'Paused' }, '011', 'has an outage'],
+    ['a redundant VM', 'either', off, '001', 'SQL does not run'],
+    ['an unplugged VM', 'pair', { 'VMs.0.NetworkAdapters.0.SwitchName': null }, '011', 'its designed virtual switch'],
+    ['a leftover VM', 'pair', leftover('OffCritical'), '000', 'but virtual machine Old has lost its storage'],
+    ['a designed VM without a role', 'old', leftover('SavedCritical'), '011', 'has an outage'],
+    ['a running VM without a role', 'pair', leftover('RunningCritical'), '111', 'has an outage'],
+    ['failed performance history', 'pair', failedHistory, '000', 'survives any one node.'],
+    ['a lost path', 'pair', noPath, '111', 'the loss of HV01: HV02 has no storage path to disk Data'],
+    ['a lost path to one of two volumes', 'pair', { ...noPath, ...secondVolume }, '111', 'the loss of HV01: HV02 has no'],
+    ['a path that the design lacks', 'onePath', noPath, '111', 'has a path to Store.'],
+    ['an unavailable volume', 'pair', access('Unavailable'), '111', 'HV02 has no access to disk Data'],
+    ['ReFS', 'pair', access('FileSystemRedirected'), '000', 'survives'],
+    ['a storage space', 'pair', access('BlockRedirected', 'StorageSpaceNotAttached'), '000', 'survives'],
+    ['redirection in a pool', 'pool', noPath, '000', 'survives'],
+    ['one dead uplink', 'pair', uplinks('Disconnected', 'Up'), '000', 'but HV01 has no link on adapter P1'],
+    ['no uplink', 'pair', uplinks('Disconnected', 'Disabled'), '111', 'SQL is on a virtual switch without a network'],
+    ['no uplink on an idle node', 'pair', { ...off, ...uplinks('Disconnected') }, '111', 'loss of HV02: HV01 has no link'],
+    ['working cables', 'cabled', uplinks('Up', 'Up'), '000', 'survives'],
+    ['a dead uplink of another name', 'cabled', uplinks('Up', 'Up', 'Disconnected'), '011', 'the switch of P3 on HV01 is unknown'],
+    ['dead uplinks to one switch', 'cabled', { ...uplinks('Disconnected', 'Up'), 'Nodes.1.Adapters': uplinks('Disconnected', 'Up')['Nodes.0.Adapters'] }, '011', 'S2: HV01 and HV02 have no link on adapter P1'],
+    ['a network that no node reaches', 'pair', besideIscsi('Unreachable', 'Unreachable'), '000', 'HV01 and HV02 have lost network Other'],
+    ['a network that one node has lost', 'pair', besideIscsi('Unreachable', 'Failed'), '111', 'cannot be verified'],
+    ['the same with known paths', 'pair', { ...besideIscsi('Unreachable', 'Failed'), ...access('Direct') }, '000', 'survives'],
+  ])('with %s', async (_, name, changes, statuses, headline) => {
+    const file = put(folder, 'today.json', changedFile(clusters[name === 'pool' ? name : 'pair'].file, changes));
+    const command = ['verify', file, '--design', put(folder, 'design.hacluster', designs[name])];
+    const designed = await run(command);
+    const results = [await run(['verify', file]), designed, await run([...command, '--strict'])];
+    const [first] = (designed.stdout || designed.stderr).split('\n');
+    expect(first).toContain(headline);
+    expect(first).not.toMatch(/ but .* but |ignored/);
+    expect(results.map(({ status }) => status).join(''), results.at(-1)?.stderr).toBe(statuses);
+  });
+
+  it.each<readonly [RegExp, Json]>([
+    [/The file is [\d,]+ days old/, { 'Collected.At': new Date().toISOString() }],
+    [/The access of each node to the Cluster Shared Volumes is unknown/, access('Direct')],
+    [
+      /The link state of the adapters is unknown/,
+      { ...uplinks('Up'), 'Nodes.1.Adapters': [{ SwitchName: 'VMs', Status: 'Up' }] },
+    ],
+  ])('says %s only of an older file', async (sentence, changes) => {
+    const old = { 'Collected.At': '2020-01-01T05:00:00Z' };
+    expect((await run(['verify', '-'], changedFile(clusters.pair.file, old))).stdout).toMatch(sentence);
+    expect((await run(['verify', '-'], changedFile(clusters.pair.file, changes))).stdout).not.toMatch(sentence);
+  });
+
+  it.each([
+    ['resource Engine { type = "SQL Server" }', 1],
+    ['physical_disk Spare  resource Engine { type = "SQL Server"  depends_on = Spare }', 0],
+  ])('of a role with %s and the disk Spare exits with %i', async (resources, expected) => {
+    const design = `cluster C { version = "2025" }\nnode A\nnode B\nnode D\nstorage SAN\ndisk Spare { storage = SAN }\ngroup DB { ${resources} }`;
+    const { status, stdout } = await run(['verify', '-', '--strict'], `defaults { node { memory = 64GB } }\n${design}`);
+    expect([status, stdout.includes('a disk that nothing else uses (Spare)')]).toEqual([expected, expected === 1]);
+  });
+});
