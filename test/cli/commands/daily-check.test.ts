@@ -165,7 +165,11 @@ describe('the daily check', () => {
     ['physical_disk Spare  resource Engine { type = "SQL Server"  depends_on = Spare }', 0],
   ])('of a role with %s and the disk Spare exits with %i', async (resources, expected) => {
     const design = `cluster C { version = "2025" }\nnode A\nnode B\nnode D\nstorage SAN\ndisk Spare { storage = SAN }\ngroup DB { ${resources} }`;
-    const { status, stdout } = await run(['verify', '-', '--strict'], `defaults { node { memory = 64GB } }\n${design}`);
+    const { status, stdout } = await run(
+      ['verify', '-', '--strict', '--moves'],
+      `defaults { node { memory = 64GB } }\n${design}`,
+    );
     expect([status, stdout.includes('a disk that nothing else uses (Spare)')]).toEqual([expected, expected === 1]);
+    expect(stdout.includes('2 moves tested')).toBe(expected === 0);
   });
 });

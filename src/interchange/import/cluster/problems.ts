@@ -209,11 +209,7 @@ const lacksOfNodes: Readonly<Record<string, string>> = {
 /**
  * Returns `its witness has failed` or `node HV-02 is paused`. `nodes`: all that have the same problem with the element.
  */
-export function describeProblem(
-  { kind, name, state, node }: Problem,
-  witness = 'the witness',
-  nodes: readonly string[] = present(node),
-): string {
+function describeProblem({ kind, name, state }: Problem, nodes: readonly string[], witness: string): string {
   const subject = kind === 'witness' ? witness : `${entryOf(nouns, kind) ?? kind} ${name}`;
   if (nodes.length > 0)
     return `${formatSome(nodes)} ${nodes.length > 1 ? 'have' : 'has'} ${entryOf(lacksOfNodes, state) ?? 'lost'} ${subject}`;
@@ -222,15 +218,12 @@ export function describeProblem(
 }
 
 /** Returns a clause for each problem. Nodes that have lost the same element share one. */
-export function describeProblems(problems: readonly Problem[], witness?: string): readonly string[] {
+export function describeProblems(problems: readonly Problem[], witness = 'the witness'): readonly string[] {
   const alike = groupBy(problems, (found) =>
     found.node === undefined ? found : [found.kind, found.name, entryOf(lacksOfNodes, found.state)].join('\n'),
   );
-  return Array.from(alike.values(), (some) =>
-    describeProblem(
-      some[0],
-      witness,
-      some.flatMap(({ node }) => present(node)),
-    ),
-  );
+  return Array.from(alike.values(), (some) => {
+    const nodes = some.flatMap(({ node }) => present(node));
+    return describeProblem(some[0], nodes, witness);
+  });
 }
