@@ -84,7 +84,7 @@ function changed(text: string): string {
 /** Texts that `-Rename` leaves: resource types, words of Windows, of the script and of its processor, numbers, dates, ids, subnet masks and drives. */
 const windowsWords = new RegExp(
   `^(?:${[
-    'Cluster( Group)?|Available ?Storage|Node|Site|Rack|Majority|AlwaysIsolate|None|ClusterAndClient|Up|Online|Offline|Running|Off|Saved?|SCSI|VHDX|Fixed|Dynamic|Differencing',
+    'Cluster( Group)?|Available ?Storage|Node|Site|Rack|Majority|AlwaysIsolate|None|ClusterAndClient|Up|Online|Direct|NotBlockRedirected|NotFileSystemRedirected|Offline|Running|Off|Saved?|SCSI|VHDX|Fixed|Dynamic|Differencing',
     'Virtual ?Machine( Configuration)?|Physical Disk|Network Name|IP Address|File ?(Share|Server)|Generic \\w+|(File Share|Cloud) Witness',
     'SQL Server( Agent| Availability Group)?|VMReplicaBroker|Virtual Machine Replication Broker',
     'Healthy|Mirror|StorageRack|StorageScaleUnit',
