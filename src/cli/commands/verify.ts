@@ -3,6 +3,7 @@
 import { blamedReason } from '../../analysis/failures/losses';
 import { servicesOf } from '../../analysis/failures/services';
 import { FailureSimulator } from '../../analysis/failures/simulator';
+import { disksOutsideInstances, instancesWithoutStorage } from '../../analysis/failures/unknown-databases';
 import { tryMoves } from '../../analysis/moves/moves';
 import { verificationQuestions } from '../../analysis/questions/survival';
 import { verificationTrial, type VerifiedCluster } from '../../analysis/remedies/trials/verification';
@@ -20,7 +21,13 @@ import {
   leftOut,
   undeclaredFailures,
 } from '../../presentation/assumptions';
-import { collectedAssumptions, collectedVerdict, describeHealth } from '../../presentation/collected';
+import {
+  collectedAssumptions,
+  collectedVerdict,
+  describeAge,
+  describeHealth,
+  describeStrictFailure,
+} from '../../presentation/collected';
 import { describeNoServices } from '../../presentation/no-services';
 import {
   answer,
@@ -117,6 +124,14 @@ function whyStrictFails(cluster: Cluster, verification: Verification, moves: num
   return startWarnings(cluster).length > 0 ? 'a role may be unable to start' : undefined;
 }
 
+/** A move that succeeds proves nothing if the role may leave its disk behind. */
+function testedMoves(cluster: Cluster, onProgress: OnProgress): Verified['moves'] {
+  const instances = disksOutsideInstances(cluster).length > 0 ? instancesWithoutStorage(cluster) : [];
+  const untested = new Set(instances.map(([, { group }]) => group));
+  const moves = runWithProgress(tryMoves(cluster), 'Moves', onProgress);
+  return moves.filter(({ group, why }) => why !== undefined || !untested.has(group));
+}
+
 function verify(cluster: Cluster, call: VerifyCall, onProgress: OnProgress): Verified {
   const { failures, kinds, ordered } = call;
   const simulator = new FailureSimulator(cluster);
@@ -126,7 +141,7 @@ function verify(cluster: Cluster, call: VerifyCall, onProgress: OnProgress): Ver
     ordered ? 'Sequences of failures' : 'Combinations of failures',
     onProgress,
   );
-  const moves = call.moves ? runWithProgress(tryMoves(cluster), 'Moves', onProgress) : undefined;
+  const moves = call.moves ? testedMoves(cluster, onProgress) : undefined;
   const questions = questionViews(
     cluster,
     runWithProgress(verificationQuestions(cluster, verification), 'Open questions', onProgress),
@@ -134,15 +149,15 @@ function verify(cluster: Cluster, call: VerifyCall, onProgress: OnProgress): Ver
   return { simulator, verification, moves, questions };
 }
 
-/** `unknown`: what a collected file lacks. */
-function outcomeOf(text: string | Printout, verified: Verified, call: VerifyCall, unknown?: string): CommandOutcome {
+/** `ofHealth`: why the state of a collected cluster fails `--strict`. */
+function outcomeOf(text: string | Printout, verified: Verified, call: VerifyCall, ofHealth?: string): CommandOutcome {
   const { simulator, verification, moves = [] } = verified;
   const { cluster } = simulator;
   const lacksNodes = cluster.nodes.all.length === 0 && cluster.virtualMachines.all.length > 0;
   const isSuccess =
     !lacksNodes && verification.counterexamples.length === 0 && moves.every(({ why }) => why === undefined);
   if (!isSuccess || !call.strict) return printedOutcome(text, isSuccess);
-  const why = unknown ? `${unknown} is unknown` : whyStrictFails(cluster, verification, moves.length);
+  const why = ofHealth ?? whyStrictFails(cluster, verification, moves.length);
   if (why === undefined) return printedOutcome(text, true);
   return { ...printedOutcome(text, false), stderr: `hacluster: --strict fails, because ${why}.\n` };
 }
@@ -161,7 +176,8 @@ function verifyCollected(collected: CollectedCluster, call: VerifyCall, onProgre
   const simulated = withoutMemory.length === 0 ? verify(cluster, call, onProgress) : undefined;
   const verified = simulated && health.essentialUnknown.length > 0 ? asInconclusive(simulated) : simulated;
   const questions = (verified?.questions ?? []).map((view) => (design ? view : { ...view, advice: designAdvice }));
-  const { state, title, detail } = collectedVerdict(collected, verified?.verification, questions);
+  const now_ms = Date.now();
+  const { state, title, detail } = collectedVerdict(collected, verified?.verification, questions, now_ms);
   const assumptions = [
     ...collectedAssumptions(collected),
     ...(call.moves && cluster.condition?.failed.length
@@ -182,7 +198,7 @@ function verifyCollected(collected: CollectedCluster, call: VerifyCall, onProgre
       at: collectedAt,
       text: `${title}.`,
       problems: health.problems.map(problemJson),
-      unknown: health.unknown,
+      unknown: [...health.unknown, ...health.notCollected],
       without_memory: withoutMemory,
     },
   };
@@ -198,11 +214,13 @@ function verifyCollected(collected: CollectedCluster, call: VerifyCall, onProgre
           ...json,
           ...verificationJson(
             verified,
-            assumptions.map((assumption) => assumption.text),
+            [describeAge(collected, now_ms), ...assumptions.map((assumption) => assumption.text)].filter(Boolean),
           ),
         })
       : verificationText(simulator, verification, moves, { answer: lead, assumptions }, [], questions);
-  return state === 'failed' ? printedOutcome(text, false) : outcomeOf(text, verified, call, health.unknown[0]);
+  return state === 'failed'
+    ? printedOutcome(text, false)
+    : outcomeOf(text, verified, call, describeStrictFailure(health));
 }
 
 function verifyCollectedFile(call: VerifyCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
