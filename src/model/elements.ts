@@ -215,6 +215,14 @@ export function isOtherRole({ resources }: Group): boolean {
   return !resources.some(isVirtualMachine) && !resources.every(isDiskResource);
 }
 
+/** Returns the services that a role has beside its virtual machines, such as a file share. Verdicts do not count them. */
+export function servicesBesideMachines({ resources }: Group): readonly Resource[] {
+  if (!resources.some(isVirtualMachine)) return [];
+  return resources.filter(
+    (resource) => isService(resource) && !isVirtualMachine(resource) && !isConfiguration(resource),
+  );
+}
+
 /** Returns the folder that a resource shares, or that has its data. */
 export function folderOf(resource: Resource): PathValue | undefined {
   return resource.kind === 'file_share' || resource.kind === 'resource' ? resource.values.path : undefined;

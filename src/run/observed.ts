@@ -5,7 +5,14 @@
  */
 
 import type { Cluster } from '../model/cluster';
-import { isOtherRole, isVirtualMachine, type Group, type GuestCluster, type VirtualMachine } from '../model/elements';
+import {
+  isOtherRole,
+  isVirtualMachine,
+  servicesBesideMachines,
+  type Group,
+  type GuestCluster,
+  type VirtualMachine,
+} from '../model/elements';
 import { findGroup, guestOf, membersOf } from '../model/guest-clusters';
 import { shouldRun } from '../model/owners';
 import { servingIn } from './applications';
@@ -85,7 +92,8 @@ function resourceState(cluster: Cluster, state: ClusterState, name: string): str
   if (!group || own === 'failed' || (own === 'offline' && !shouldRun(group))) return own;
   const forClients = stateForClients(state, group, own ?? null);
   if (forClients !== (own ?? null)) return String(forClients);
-  const lacksDisk = own === 'online' && isOtherRole(group) && !hasItsDisks(cluster, state, { kind: 'resource', name });
+  const needsDisks = isOtherRole(group) || servicesBesideMachines(group).some((service) => service === resource);
+  const lacksDisk = own === 'online' && needsDisks && !hasItsDisks(cluster, state, { kind: 'resource', name });
   return ownerProblem(cluster, state, group) ?? (lacksDisk ? 'down' : own);
 }
 

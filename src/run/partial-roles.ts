@@ -1,7 +1,15 @@
 /** What is down of a role or guest cluster that still runs in part. Verdicts count it as down; only the words differ. */
 
 import type { Cluster } from '../model/cluster';
-import { isDiskResource, isOtherRole, type Resource, type Group, isAccessPoint, isService } from '../model/elements';
+import {
+  isDiskResource,
+  isOtherRole,
+  type Resource,
+  type Group,
+  isAccessPoint,
+  isService,
+  servicesBesideMachines,
+} from '../model/elements';
 import { findGroup, guestOf, membersOf } from '../model/guest-clusters';
 import { historyOf } from './history';
 import { observedState } from './observed';
@@ -34,27 +42,29 @@ export function lostResourcesOfPartialRole(cluster: Cluster, run: Run, { kind, n
   return resourcesLostBy(group, isOnlineIn(endState(run)), isOnlineIn(run.initial)).map((resource) => resource.name);
 }
 
-/** A service that a partially online role still runs at the end. */
-export interface RemainingService {
+/** A service in a role. */
+export interface ServiceOutage {
   readonly name: string;
-  /** The total time for which it was not online, such as during a failover of its role. */
+  /** The total time for which it was not online, such as during a failover of its role; Infinity if it stays down. */
   readonly outage_ms: number;
 }
 
-/** Returns the services that a role still runs if it ends partially online. Otherwise the list is empty. */
-export function remainingServicesOf(cluster: Cluster, run: Run, role: Subject): readonly RemainingService[] {
-  const group = findGroup(cluster, role.name.toLowerCase());
-  if (!group || lostResourcesOfPartialRole(cluster, run, role).length === 0) return [];
-  const [history, guest] = [historyOf(run), guestOf(cluster, group)];
+function outagesInRole(
+  cluster: Cluster,
+  run: Run,
+  group: Group,
+  services: readonly Resource[],
+): readonly ServiceOutage[] {
+  const history = historyOf(run);
+  const guest = guestOf(cluster, group);
   const owners = [...cluster.nodes.all, ...(guest ? membersOf(cluster, guest) : [])];
   const disks = group.resources.filter(isDiskResource).map(({ name }) => subjectOf('resource', name));
-  const stepsOfRole = [role, ...owners, ...disks].flatMap((one) => history.changesOf(one));
-  const services = group.resources.filter(isService);
-  return services.flatMap(({ name }) => {
+  const stepsOfRole = [group, ...owners, ...disks].flatMap((subject) => history.changesOf(subject));
+  return services.map(({ name }) => {
     const subject = subjectOf('resource', name);
     let outage_ms = 0;
     let down_ms: number | undefined;
-    for (const step of [0, ...stepsOfRole, ...history.changesOf(subject)].sort((one, other) => one - other)) {
+    for (const step of [0, ...stepsOfRole, ...history.changesOf(subject)].sort((left, right) => left - right)) {
       const time_ms = eventOf(run.events, step)?.time_ms ?? 0;
       if (observedState(cluster, history.at(step), subject) !== 'online') down_ms ??= time_ms;
       else if (down_ms !== undefined) {
@@ -62,6 +72,22 @@ export function remainingServicesOf(cluster: Cluster, run: Run, role: Subject): 
         down_ms = undefined;
       }
     }
-    return down_ms === undefined ? { name, outage_ms } : [];
+    return { name, outage_ms: down_ms === undefined ? outage_ms : Infinity };
   });
+}
+
+/** Returns the services that a role still runs if it ends partially online. Otherwise the list is empty. */
+export function remainingServicesOf(cluster: Cluster, run: Run, role: Subject): readonly ServiceOutage[] {
+  const group = findGroup(cluster, role.name.toLowerCase());
+  if (!group || lostResourcesOfPartialRole(cluster, run, role).length === 0) return [];
+  const all = outagesInRole(cluster, run, group, group.resources.filter(isService));
+  return all.filter(({ outage_ms }) => outage_ms < Infinity);
+}
+
+/** Returns how long each service beside the virtual machines of a role is down, if it runs at the start. */
+export function outagesBesideMachines(cluster: Cluster, run: Run, role: Group): readonly ServiceOutage[] {
+  const services = servicesBesideMachines(role).filter(
+    ({ name }) => observedState(cluster, run.initial, subjectOf('resource', name)) === 'online',
+  );
+  return services.length === 0 ? [] : outagesInRole(cluster, run, role, services);
 }

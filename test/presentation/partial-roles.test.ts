@@ -8,6 +8,7 @@ import { describeResult } from '../../src/presentation/result/headline';
 import { timelineRows } from '../../src/presentation/timeline/rows';
 import { describePhases } from '../../src/presentation/timeline/story';
 import { lostResourcesOfPartialRole } from '../../src/run/partial-roles';
+import { statusesAt } from '../../src/run/status/statuses';
 import { failureOutcome } from '../../src/server/features/diagram/failure-outcome';
 import { runToEnd } from '../../src/util/slices';
 import { run as runCommand } from '../cli/run';
@@ -184,4 +185,29 @@ describe('a share that does not depend on its disk', () => {
 it('the first phase names an application whose outage the cluster has not noticed yet', () => {
   const [first] = describePhases(...runOf(`${twoSubnets}\napplication Shop { needs = Sales }`, 'at 0s fail disk Root'));
   expect(first?.sentence).toMatch(/^Shop is down without Sales\. /);
+});
+
+describe('a file share that does not depend on the disk of its path', () => {
+  const machine = String.raw`virtual_machine V { memory = 1GB  vhd "C:\ClusterStorage\V\v.vhdx" }`;
+  const design = (more: string): string => String.raw`cluster C { version = "2022"  quorum { witness = "account" } }
+node A { memory = 64GB }
+node B { memory = 64GB }
+storage SAN
+disk CSV { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\V" }
+disk D { storage = SAN  volume "E:" }
+group G { owner = A  physical_disk D { restart_action = none }  file_share S { path = "E:\S" }  ${more} }`;
+
+  // prettier-ignore
+  it.each([
+    ['at 0s fail disk D', 'red', /^G stays down/, 'unavailable', ''],
+    ['at 0s fail disk D', 'amber', /^The virtual machines keep running, but S stays down$/, 'unavailable', machine],
+    ['at 0s fail resource S', 'amber', /, but S stopped for a time$/, 'available', machine],
+    ['at 0s fail node A', 'green', /^V is back/, 'available', machine],
+    ['at 0s fail node B', 'green', /^No outage$/, 'available', machine],
+  ])('after “%s” is %s: %s', (actions, mark, headline, service, more) => {
+    const [cluster, run] = runOf(design(more), actions);
+    const result = describeResult(cluster, run);
+    const status = statusesAt(cluster, run, run.events.length).of({ kind: 'resource', name: 'S' });
+    expect([result.mark, result.headline, status?.service]).toEqual([mark, expect.stringMatching(headline), service]);
+  });
 });

@@ -6,15 +6,13 @@ import {
   type Disk,
   type Group,
   type GuestCluster,
-  isConfiguration,
-  isVirtualMachine,
   type Network,
   type Resource,
   type Server,
   type Storage,
   type Switch,
   type VirtualMachine,
-  isService,
+  servicesBesideMachines,
 } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import { heartbeatNetworks } from '../../model/heartbeats';
@@ -227,12 +225,6 @@ function withoutVirtualSwitch(cluster: Cluster): readonly VirtualMachine[] {
   return initiallyRunningMachines(cluster).filter(({ group, values }) => group !== '' && !values.virtual_switches);
 }
 
-function hasFurtherService({ resources }: Group): boolean {
-  const isFurther = (resource: Resource): boolean =>
-    isService(resource) && !isVirtualMachine(resource) && !isConfiguration(resource);
-  return resources.some(isVirtualMachine) && resources.some(isFurther);
-}
-
 function canFailSwitch(cluster: Cluster, kinds: readonly FaultKind[]): boolean {
   const applying = (['switch', ...locationKinds] as const).filter((kind) => kinds.includes(kind));
   return (
@@ -325,7 +317,7 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
       (node) => node.remoteNetworks.length > 0 && siteOf(cluster, node) === undefined,
     ),
     withoutVirtualSwitch: losesNodes ? withoutVirtualSwitch(cluster) : [],
-    withFurtherServices: cluster.groups.all.filter(hasFurtherService),
+    withFurtherServices: cluster.groups.all.filter((role) => servicesBesideMachines(role).length > 0),
     uncabledServers: hasSwitches ? servers.all.filter(({ values }) => !values.switch) : [],
     withoutSwitches: hasSwitches ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],
     nodeWithoutVote: nodeWithoutVote(cluster, kinds),

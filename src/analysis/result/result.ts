@@ -10,7 +10,7 @@ import { applicationsOffByDesign, memberOutagesIn, applicationsWithoutHost } fro
 import { dataLossIn } from '../../run/data-loss';
 import { historyOf } from '../../run/history';
 import { totalDuration } from '../../run/outages';
-import { lostResourcesOfPartialRole } from '../../run/partial-roles';
+import { lostResourcesOfPartialRole, outagesBesideMachines, type ServiceOutage } from '../../run/partial-roles';
 import { candidatesOf } from '../../run/placements';
 import { endState, type ClusterState } from '../../run/state';
 import {
@@ -76,6 +76,8 @@ export interface RunResult {
   readonly down: readonly Affected[];
   /** The services that are down before any action, and come online later. */
   readonly downAtStart: readonly Affected[];
+  /** The services that are down for longer than the virtual machines of their role. They are not among `affected`. */
+  readonly besideMachines: readonly ServiceOutage[];
   readonly reasonOf: (affected: Affected) => OutageReason;
   readonly isClusterRunning: boolean;
   /** The failovers to a replica that may lack data. */
@@ -262,6 +264,11 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
   );
   const applications = affectedApplications(cluster, run, outcome);
   const down = affected.filter(({ outage_ms }) => outage_ms === Infinity);
+  const besideMachines = cluster.groups.all.flatMap((role) =>
+    outagesBesideMachines(cluster, run, role).filter(
+      ({ outage_ms }) => outage_ms > (affected.find(({ service }) => service?.group === role)?.outage_ms ?? 0),
+    ),
+  );
   const isCutShort = endsEarly(cluster, run);
   const refused = refusedActions(run);
   const recoverySteps = run.events.filter(
@@ -272,7 +279,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
   const { isClusterRunning, untested } = outcome;
   const isClean =
     dataLoss.length + recoverySteps.length + refused.length + downAtStart.length + failedExpectations === 0;
-  const isComplete = !untested && !isCutShort && applicationsWithoutHost(cluster).length === 0;
+  const isComplete = !untested && !isCutShort && besideMachines.length + applicationsWithoutHost(cluster).length === 0;
   return {
     outcome,
     mark:
@@ -286,6 +293,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     affected,
     down,
     downAtStart,
+    besideMachines,
     reasonOf: ({ subject, service, outages: own }) => {
       const longest = own.reduce((one, later) => (totalDuration([later]) < totalDuration([one]) ? one : later));
       return subject.kind === 'application'

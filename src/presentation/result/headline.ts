@@ -176,6 +176,16 @@ function describeLosingData(outcome: Outcome): readonly string[] {
   return isKnown ? [] : [`${describeState('data', formatSome(names, maxNotes), names.length)}.`];
 }
 
+function cautionsBesideMachines({ besideMachines }: RunResult): readonly Caution[] {
+  if (besideMachines.length === 0) return [];
+  const down = besideMachines.filter(({ outage_ms }) => outage_ms === Infinity);
+  const names = (down.length > 0 ? down : besideMachines).map(({ name }) => name);
+  const who = formatSome(names, 2);
+  const brief = down.length > 0 ? describeState('down', who, names.length) : `${who} stopped for a time`;
+  const text = `The outage of ${who} is not counted, because only the virtual machines of a role are tested. Give other services a role of their own.`;
+  return [{ brief, text }];
+}
+
 function cautionsOfRun(cluster: Cluster, run: Run, result: RunResult): readonly Caution[] {
   const { untested } = result.outcome;
   const late = result.downAtStart.map(({ subject }) => subject);
@@ -192,6 +202,7 @@ function cautionsOfRun(cluster: Cluster, run: Run, result: RunResult): readonly 
     ...(untested
       ? [{ brief: 'a failure is not tested', text: describeWhyUntested(untested), isAboutUntested: true as const }]
       : []),
+    ...cautionsBesideMachines(result),
     ...(withoutHost ? [{ brief: notTested, text: `${withoutHost}. Expectations count such a VM as off.` }] : []),
     ...(late.length > 0
       ? [{ brief: 'not everything ran at the start', text: `${withVerb(late, 'is', 'are')} down before any failure.` }]
@@ -376,6 +387,14 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
   const words = { mark, sentence: paragraph(first.text, describeMoved(moved)), notes: notesOf(others) };
   if (first.isAboutUntested)
     return { ...words, label: 'Not tested', headline: 'The design does not say what this failure does' };
+  if (affected.length === 0 && result.besideMachines.length > 0) {
+    const running = 'The virtual machines keep running';
+    return {
+      ...words,
+      label: 'Result',
+      headline: fittingHeadline(`${running}, but ${first.brief}`, `${running}, but another service stopped`),
+    };
+  }
   const known = affected.length === 0 && applicationsWithoutHost(cluster).length > 0 ? 'No role is interrupted' : back;
   const headline = fittingHeadline(`${known}, but ${first.brief}`, `All roles are back, but ${first.brief}`);
   const { recoverySteps, dataLoss, refused } = result;

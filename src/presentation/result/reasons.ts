@@ -10,7 +10,7 @@ import type { Affected, RunResult } from '../../analysis/result/result';
 import { formatRounded } from '../../model/duration';
 import type { Setting } from '../../run/causes';
 import { totalDuration, outageReasons } from '../../run/outages';
-import type { RemainingService } from '../../run/partial-roles';
+import type { ServiceOutage } from '../../run/partial-roles';
 import { eventOf, formOf, type Outage, type Run } from '../../run/trace';
 import { isPlacementReason, type PlacementReason, type Wait } from '../../run/waits';
 import { distinct, groupBy } from '../../util/arrays';
@@ -165,13 +165,13 @@ export function describeLostResources(names: readonly string[]): string {
 }
 
 /** Returns ` after an outage of 9 s`, to follow the same words; empty if the remaining services kept running. */
-export function describeAfterOutage(services: readonly RemainingService[]): string {
+export function describeAfterOutage(services: readonly ServiceOutage[]): string {
   const longest_ms = Math.max(0, ...services.map(({ outage_ms }) => outage_ms));
   return longest_ms > 0 ? ` after an outage of ${formatRounded(longest_ms)}` : '';
 }
 
 /** Returns `Engine and Agent were interrupted for up to 13 s.`; empty if the remaining services kept running. */
-export function describeInterrupted(services: readonly RemainingService[]): string {
+export function describeInterrupted(services: readonly ServiceOutage[]): string {
   const interrupted = services.filter(({ outage_ms }) => outage_ms > 0);
   if (interrupted.length === 0) return '';
   const lengths = distinct(interrupted.map(({ outage_ms }) => outage_ms));

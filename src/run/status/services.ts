@@ -12,7 +12,6 @@ import {
   type ResourceMember,
 } from '../../model/applications';
 import {
-  isConfiguration,
   isDiskResource,
   isOtherRole,
   isVirtualMachine,
@@ -24,7 +23,7 @@ import {
   type VirtualMachine,
   type Workload,
   isAccessPoint,
-  isService,
+  servicesBesideMachines,
 } from '../../model/elements';
 import { findGroup, guestOf, membersOf } from '../../model/guest-clusters';
 import { elementsLacking, isNeedMet } from '../../model/needs/needs';
@@ -211,8 +210,7 @@ export class ServiceStatuses {
   /** A role is as available as its virtual machines, and as the other services in it. */
   #ofMachineRole(role: Group, machines: readonly VirtualMachine[]): Status {
     const all = machines.map((machine) => this.ofMachine(machine));
-    for (const resource of shouldRun(role) ? role.resources : []) {
-      if (isVirtualMachine(resource) || isConfiguration(resource) || !isService(resource)) continue;
+    for (const resource of shouldRun(role) ? servicesBesideMachines(role) : []) {
       const state = this.#resourceState(resource, role);
       all.push(state === 'online' ? online : this.#unavailable(state, undefined));
     }
