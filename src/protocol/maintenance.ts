@@ -67,10 +67,8 @@ export interface MaintenanceView {
   readonly questions: readonly QuestionView[];
   /** What goes wrong beside what the verdict says; null if nothing does. */
   readonly obstacles: string | null;
-  /** What to do about an outage, or about volumes that a failed drive would stop; null if there is neither. */
+  /** What to do about volumes that a failed drive would stop; null if there are none. */
   readonly advice: string | null;
-  /** Whether a drain would find its memory with `moveFirst`. */
-  readonly movesHelp: boolean;
   /** Says which roles are on another node afterwards; null if none is. */
   readonly displaced: string | null;
   /** What the time after the return of a node is for: `repair` or `synchronization`. */

@@ -306,11 +306,6 @@ function Plan({ plan, change, act }: PartProps & { readonly change: (values: Pla
       <Questions questions={plan.questions} />
       {plan.obstacles !== null && <p>{plan.obstacles}</p>}
       {plan.advice !== null && <p>{plan.advice}</p>}
-      {plan.movesHelp && (
-        <p>
-          <LinkButton onClick={() => act('setMoveFirst', { typed: 1 })}>Plan With Live Moves</LinkButton>
-        </p>
-      )}
       {plan.steps.some(({ moveFirst }) => moveFirst !== null) && (
         <p>
           This plan needs the live moves in its steps. A drain alone does not make them.{' '}

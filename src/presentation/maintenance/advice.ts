@@ -1,4 +1,4 @@
-/** The warnings of a maintenance plan, and the advice that it has tried. */
+/** The warnings of a maintenance plan, and its advice on the resiliency of volumes. */
 import type { DriveRisk } from '../../analysis/maintenance/drive-failure';
 import type { Maintenance } from '../../analysis/maintenance/plan';
 import { outageHeadline } from '../../interchange/export/checklist';
@@ -7,13 +7,6 @@ import { distinct } from '../../util/arrays';
 import { formatSome } from '../../util/text';
 import { describePlanCauses } from './causes';
 import { describeObstacles } from './sentences';
-
-/** Names the drains for which live moves were found, as a sentence without a period; none for a possible plan. */
-export function describeAdvice({ isPossible, steps }: Maintenance): readonly string[] {
-  const helped = steps.filter(({ shortage }) => shortage?.movesHelp).map(({ host }) => host);
-  if (isPossible || helped.length === 0) return [];
-  return [`Live moves before the drain of ${formatSome(helped)} free the memory that it lacks`];
-}
 
 /** Says which volumes one failed drive would stop during the maintenance of a node, without a period. */
 export function describeDriveRisk({ volumes, nodes }: DriveRisk): string {
@@ -31,12 +24,12 @@ export function describeResiliencyAdvice({ steps }: Maintenance): string | undef
   return `To survive a failed drive during maintenance, create ${volumes} with ${resiliency}. That takes more space.`;
 }
 
-/** Returns why a plan has an outage, and what to do, as sentences without a period. */
+/** Returns why a plan has an outage, as sentences without a period. */
 export function describeWarnings(plan: Maintenance): readonly string[] {
-  return [...describeObstacles(plan), ...describePlanCauses(plan), ...describeAdvice(plan)];
+  return [...describeObstacles(plan), ...describePlanCauses(plan)];
 }
 
-/** Says in one paragraph that a plan has an outage, why, and what to do. */
+/** Says in one paragraph that a plan has an outage, and why. */
 export function describeImpossible(plan: Maintenance): string {
   return `${[outageHeadline(plan), ...describeWarnings(plan)].join('. ')}.`;
 }

@@ -11,7 +11,7 @@ import type { QuestionView } from '../../protocol/questions';
 import { countOf, paragraph } from '../../util/text';
 import { pageVerdictWithQuestions } from '../questions/verdict';
 import { settingLinks } from '../settings';
-import { describeAdvice, describeDriveRisk, describeResiliencyAdvice } from './advice';
+import { describeDriveRisk, describeResiliencyAdvice } from './advice';
 import { afterApplications, formatMissedRtos } from './applications';
 import { describePlanCauses } from './causes';
 import { riskLines } from './risks';
@@ -169,8 +169,7 @@ export function maintenanceView(
     ),
     questions,
     obstacles: obstacles.length > 0 ? `${obstacles.join('. ')}.` : null,
-    advice: paragraph(...describeAdvice(plan).map((advice) => `${advice}.`), describeResiliencyAdvice(plan)) || null,
-    movesHelp: steps.some(({ shortage }) => shortage?.movesHelp),
+    advice: describeResiliencyAdvice(plan) ?? null,
     displaced: describeDisplaced(plan) ?? null,
     catchUp: catchUpLabel(cluster, 'repair'),
     assumptions: maintenanceAssumptions(cluster, plan),

@@ -10,7 +10,7 @@ import { capitalised, formatCount, formatList } from '../../util/text';
 import { assumptionLines } from '../assumptions';
 import { answer, section, table, withoutExtraEmptyLines, variants, type Part, type Printout } from '../printout';
 import { questionLines } from '../questions/verdict';
-import { describeAdvice, describeResiliencyAdvice } from './advice';
+import { describeResiliencyAdvice } from './advice';
 import { afterApplications, formatMissedRtos } from './applications';
 import { describePlanCauses } from './causes';
 import { riskLines } from './risks';
@@ -124,10 +124,6 @@ function verdictLines(
       ...section(
         'Also:',
         others.map((one) => `  ${one}.`),
-      ),
-      ...section(
-        'What to do:',
-        describeAdvice(plan).flatMap((advice) => [`  ${advice}.`, '  To plan these moves, add --move-first.']),
       ),
     ];
   if (steps.length === 0) return [answer('amber', 'No node is up, so there is nothing to plan.')];

@@ -211,9 +211,12 @@ describe('hacluster maintenance', () => {
     expect(result.status).toBe(status);
   });
 
-  it('judges plain drains unless live moves are asked for, and names the option', async () => {
-    const { status, stdout } = await run(['maintenance', put(folder, 'split.hacluster', smallDesign(3, splitMemory))]);
-    expect([status, stdout]).toEqual([1, expect.stringMatching(/Live moves before the drain of H1.*--move-first/s)]);
+  it.each([
+    [splitMemory, ['Free memory with live moves']],
+    [['40@H1', '36@H2', '36@H3'], null],
+  ])('judges plain drains, and offers live moves once if they help: %j', async (machines, offers) => {
+    const { status, stdout } = await run(['maintenance', '-', '--remedies'], smallDesign(3, machines));
+    expect([status, stdout.match(/\w.*live moves|Live moves/g)]).toEqual([1, offers]);
   });
 
   it('moves virtual machines live before a host stops that cannot be drained', async () => {

@@ -101,12 +101,9 @@ describe('the answers of Plan Maintenance', () => {
     });
   });
 
-  it.each([
-    [splitMemory, true],
-    [['40@H1', '36@H2', '36@H3'], false],
-  ])('only offers live moves that help, and plans none unasked: %j', (machines, movesHelp) => {
-    const view = viewOf(designOf(smallDesign(3, machines)), { order: ['H1'] });
-    expect(view).toMatchObject({ verdict: { state: 'failed' }, steps: [{ moveFirst: null }], movesHelp });
+  it('plans no live moves unasked', () => {
+    const view = viewOf(designOf(smallDesign(3, splitMemory)), { order: ['H1'] });
+    expect(view).toMatchObject({ verdict: { state: 'failed' }, steps: [{ moveFirst: null }] });
   });
 
   it('updates the nodes that the order of the design leaves out last', () => {
