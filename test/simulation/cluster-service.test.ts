@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { failuresInEffect } from '../../src/analysis/recovery/repairs';
 import { runResult } from '../../src/analysis/result/result';
 import { recoveryView } from '../../src/presentation/result/recovery';
 import { runToEnd } from '../../src/util/slices';
@@ -55,4 +56,16 @@ it('the recovery names the cluster service', () => {
 it.each(['at 1m fail node A; at 2m repair node A', 'at 1m restart node A'])('“%s” ends the crash', (boot) => {
   const { isClusterRunning, down } = runResult(...runOf(design({ more: '' }), `${crash}; ${boot}`));
   expect([isClusterRunning, down]).toEqual([true, []]);
+});
+
+it.each([
+  [`${crash}; at 1m restart node A`, []],
+  [`${crash}; at 1m fail node A; at 2m repair node A`, []],
+  [`${crash}; at 1m fail node A`, ['fail node']],
+  [`${crash}; at 1m restart node B`, ['crash cluster_service']],
+  ['at 0s restart node A; at 1h crash cluster_service on node A', ['crash cluster_service']],
+  [`at 0s isolate node A; ${crash}; at 1m restart node A`, ['isolate node']],
+])('after “%s”, these failures are in effect: %j', (actions, forms) => {
+  const [, run] = runOf(design({}), actions);
+  expect(failuresInEffect(run).map(({ phrase }) => phrase.form)).toEqual(forms);
 });

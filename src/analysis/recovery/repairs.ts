@@ -51,10 +51,20 @@ export function keyOfAction({ phrase }: TimedAction): string {
   return [phrase.form, ...names.sort()].join('\n');
 }
 
+/** A crash of the cluster service ends when its node goes off, because the next boot starts the service. */
+function isEndedCrash({ events }: Run, { phrase, time_ms }: TimedAction): boolean {
+  if (phrase.form !== 'crash cluster_service') return false;
+  const node = phrase.arguments[0]?.words[0]?.text.toLowerCase();
+  return events
+    .filter(({ code }) => code === 'lost_power' || code === 'shut_down')
+    .some((event) => event.time_ms >= time_ms && event.subject.name.toLowerCase() === node);
+}
+
 /** Returns the failures of a run that no later action undoes, in the order of their times. */
-export function failuresInEffect({ input }: Run): readonly TimedAction[] {
+export function failuresInEffect(run: Run): readonly TimedAction[] {
   const open = new Map<string, readonly TimedAction[]>();
-  for (const action of input.actions.toSorted((one, other) => one.time_ms - other.time_ms)) {
+  for (const action of run.input.actions.toSorted((one, other) => one.time_ms - other.time_ms)) {
+    if (isEndedCrash(run, action)) continue;
     const repair = repairOf(action, 0);
     const key = keyOfAction(repair ?? action);
     // Several drives of a node can fail, and each needs its own repair.
