@@ -26,6 +26,8 @@ export interface Problem {
     | (Replacement &
         Pick<Fix, 'title' | 'declaresBlocks'> & { readonly closing?: Replacement; readonly isGuess?: boolean })
     | undefined;
+  /** The span is an action or expectation outside a scenario. */
+  readonly isMisplacedStatement?: true;
 }
 
 /**

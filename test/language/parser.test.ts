@@ -196,6 +196,8 @@ const mistakes: readonly (readonly [string, readonly RegExp[]])[] = [
   ['group G { virtual_machine V { depends_on = A ‹and› } }', [/Expected a name after 'and'/]],
   ['group G { virtual_machine V { depends_on = ‹and› B } }', [/Expected a name before 'and'/]],
   ['group G { virtual_machine V { depends_on = A and ‹or› B } }', [/Expected a name before 'or'/]],
+  ['group G {\n  ‹virtual_machine V› {\n    memory = 1GB\n}', [/is not closed\. Expected '}'\.$/]],
+  ['node A { }\n‹expect A up within 5m›', [/only allowed inside a scenario/]],
   ['node A { } ‹/* open›', [/comment is not closed/]],
   ['‹memory = 1GB›', [/only allowed inside a block/]],
 ];

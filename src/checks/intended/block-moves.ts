@@ -1,11 +1,12 @@
 /** Fixes that move a block to where it is allowed, and write down what its old place said about it. */
 
 import type { Edit, Fix } from '../../language/declaration';
-import { blockSchema } from '../../language/schema/schema';
+import { blockSchema, mayContain } from '../../language/schema/schema';
 import { endOfLine, spanTouches } from '../../language/span';
 import { writeName, writeString } from '../../language/tokens';
 import type { Attribute, Block } from '../../language/tree';
 import { certainAttribute, certainBlock, declarationNaming, misplacedResource } from '../../model/bind/suggestions';
+import { adviceForWord } from '../../model/bind/usual-words';
 import type { Cluster } from '../../model/cluster';
 import { correctedSpelling } from '../../util/text';
 import { endWithComments } from '../edits/groups';
@@ -13,6 +14,7 @@ import {
   deeperIndentation,
   editedText,
   indentationOf,
+  insertStatements,
   isBlank,
   isOneLine,
   lineBreakOf,
@@ -223,16 +225,51 @@ function outOfNamed(own: BlockAt, parent: BlockAt, name: string): readonly Fix[]
   return movedOut(own, parent, `Move the declarations out, with ${around} = ${writeName(name)}`, moves);
 }
 
+/** In a role or a scenario, the place of a network says nothing. Elsewhere it can say what is connected, so the user decides. */
+function networkMoves({ networks }: Cluster, own: BlockAt, parent: BlockAt): readonly Fix[] {
+  const { label, body } = own.block;
+  const around = parent.block.keyword.text;
+  if (!label || !body || networks.get(label.text.toLowerCase()) || adviceForWord('network', around)) return [];
+  const move = { ...own, text: reindented(own, indentationOfBlock(parent)) };
+  const preferred = around === 'group' || around === 'scenario';
+  return movedOut(own, parent, `Move it out of the ${around}`, [move]).map((fix) => ({ ...fix, preferred }));
+}
+
+/** Returns the virtual machines of the role around a block, or else those of the design. */
+function machinesAround({ virtualMachines }: Cluster, parent: BlockAt | undefined): readonly BlockAt[] {
+  if (!parent) return virtualMachines.all;
+  const { block, declaration } = parent;
+  if (block.keyword.text !== 'group') return [];
+  return block.items.flatMap((item) => (item.kind === 'block' && isMachine(item) ? { block: item, declaration } : []));
+}
+
+/** Moves a part of a virtual machine, such as a `vhd`, into the only one that it can belong to. */
+function intoOnlyMachine(cluster: Cluster, own: BlockAt, parent: BlockAt | undefined): readonly Fix[] {
+  const { block, declaration } = own;
+  const [machine, other] = machinesAround(cluster, parent);
+  if (!machine?.block.label || other || !block.label) return [];
+  const end = hasOwnLines(own) ? endWithComments(own) : block.span.end;
+  const text = reindented(own, '') + declaration.text.slice(block.span.end, end);
+  const edits = [
+    insertStatements(machine, [text], machine.block.items.at(-1)),
+    removeStatement(declaration, { start: block.span.start, end }),
+  ];
+  const title = `Move it into virtual_machine ${writeName(machine.block.label.text)}`;
+  return [{ title, preferred: machine.declaration === declaration, edits }];
+}
+
 /** Returns the fixes for a block that is known in another place; undefined if it is not. */
 export function blockMoves(cluster: Cluster, [own, parent, outer]: Nesting): readonly Fix[] | undefined {
   const keyword = own.block.keyword.text;
   const around = parent?.block.keyword.text;
   const isResource = misplacedResource(keyword, around) !== undefined;
+  if (!isResource && mayContain('virtual_machine', keyword)) return intoOnlyMachine(cluster, own, parent);
   if (!parent) return isResource ? inOwnRole(own) : undefined;
   if (outer) return isResource && outer.block.keyword.text === 'group' ? outOfResource(own, parent) : undefined;
   if (around === 'cluster' && isDeclarationInCluster(own.block)) return outOfCluster(cluster, own, parent);
   const name = parent.block.label?.text;
   if (name === undefined) return undefined;
   if (around === 'node' && isMachine(own.block)) return outOfNode(cluster, own, parent, name);
-  return declarationNaming(keyword, around) === undefined ? undefined : outOfNamed(own, parent, name);
+  if (declarationNaming(keyword, around) !== undefined) return outOfNamed(own, parent, name);
+  return keyword === 'network' ? networkMoves(cluster, own, parent) : undefined;
 }

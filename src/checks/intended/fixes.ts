@@ -33,7 +33,7 @@ import {
 } from '../edits/text';
 import { removeValues } from '../edits/value-fixes';
 import { attributeMoves, witnessMoves, type Nesting } from './misplaced';
-import { statementFixes } from './statements';
+import { statementFixes, statementMoves } from './statements';
 import { machineFixes, sharePathEdits } from './block-moves';
 import { asComment } from './comment';
 import { splitDrives } from './drives';
@@ -175,6 +175,8 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
 
   const fixesOf = (finding: Finding): readonly Fix[] => {
     const { code, place, fixes } = finding;
+    const intoScenario = statementMoves(cluster, place);
+    if (intoScenario) return intoScenario;
     const nesting = nestingAt(place);
     if (!nesting) return fixes;
     const [{ block, declaration }] = nesting;

@@ -1,12 +1,13 @@
-/** Writes the lines of a scenario that have an error as they were probably meant. */
+/** Writes the lines of a scenario that have an error as they were probably meant, and where. */
 
-import type { Declaration, Fix } from '../../language/declaration';
+import type { Declaration, Fix, Place } from '../../language/declaration';
 import { lex } from '../../language/lexer';
 import { parseAction } from '../../language/parser/parse';
 import { durationUnits, writeDuration } from '../../language/schema/units';
+import type { Span } from '../../language/span';
 import type { Block, Item } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
-import { containsComment } from '../edits/text';
+import { containsComment, insertStatements, removeStatement } from '../edits/text';
 import { intendedActions } from './action';
 import { intendedExpectation, isExpectation } from './expectation';
 import { readLoosely, type LooseLine } from './words';
@@ -111,4 +112,32 @@ export function statementFixes(
     );
   }
   return fixes;
+}
+
+/** Each finding has the fix for all statements that move together, so their number is limited. */
+const maxMoved = 200;
+
+/**
+ * Moves statements into the scenario that they follow, or else into the only one. Those after one block move together,
+ * which keeps their order. Returns undefined if the place is not that of a statement outside a scenario.
+ */
+export function statementMoves({ scenarios }: Cluster, { declaration, span }: Place): readonly Fix[] | undefined {
+  const { problems, blocks, text } = declaration;
+  if (problems.length > maxMoved) return undefined;
+  const misplaced = problems.filter((problem) => problem.isMisplacedStatement).map((problem) => problem.span);
+  if (!misplaced.includes(span)) return undefined;
+  const blockBefore = ({ start }: Span): Block | undefined => blocks.findLast((block) => block.span.start < start);
+  const before = blockBefore(span);
+  const above = scenarios.all.find(({ block }) => block === before);
+  const scenario = above ?? (scenarios.all.length === 1 ? scenarios.all[0] : undefined);
+  if (!scenario || (above && span.start < above.block.span.end)) return [];
+  const moved = misplaced.filter((other) => blockBefore(other) === before);
+  const lines = moved.map(({ start, end }) => text.slice(start, end));
+  const edits = [
+    insertStatements(scenario, lines, scenario.block.items.at(-1)),
+    ...moved.map((line) => removeStatement(declaration, line)),
+  ];
+  return [
+    { title: `Move it into scenario ${scenario.name}`, preferred: above !== undefined, edits, declaresBlocks: true },
+  ];
 }

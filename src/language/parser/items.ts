@@ -11,7 +11,7 @@ import { parseAttribute, parseWithoutEquals } from './attribute';
 import { describeToken, indentationAt, isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
 import { belongsIn, foreignHeader, type ForeignHeader } from './header';
 import { sizeAfterLabel, type SizeAfterLabel } from './quantity';
-import { parseStatement, startsStatement } from './statements';
+import { parseStatement, skipMisplacedStatement, startsStatement } from './statements';
 import { startsItem } from './values';
 
 /** Maximum nesting of blocks. The language itself needs five levels. */
@@ -49,6 +49,7 @@ export function parseItems(cursor: Cursor, around: Surroundings): readonly Item[
     if (token.kind === 'end' || (token.kind === '}' && around.inBraces)) return trimmedToLength(items);
     if (token.kind === around.closer || (around.inBraces && cursor.isAtMissingBrace())) return trimmedToLength(items);
     if (around.byIndentation && endsByIndentation(cursor, token, around)) return trimmedToLength(items);
+    if (!hasStatements && skipMisplacedStatement(cursor, around.parent)) continue;
     const header = token.kind === ';' ? undefined : foreignHeader(cursor, around.parent);
     const size = hasStatements ? undefined : sizeAfterLabel(cursor);
     if (size) items.push(parseWithSize(cursor, around, size));
@@ -358,7 +359,7 @@ function parseBody(cursor: Cursor, around: Surroundings, header: Header, start: 
   }
   const end = Math.max(cursor.lastEnd(), start + 1);
   cursor.unclosedBlocks += 1;
-  const before = close.kind === 'end' ? '' : ` before ${describeToken(close)}`;
+  const before = close.kind === 'end' || close.kind === '}' ? '' : ` before ${describeToken(close)}`;
   cursor.report(`The block '${cursor.text.slice(span.start, span.end)}' is not closed. Expected '}'${before}.`, span, {
     title: "Insert the missing '}'",
     isGuess: cursor.missingBraces.isGuess,

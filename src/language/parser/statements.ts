@@ -1,9 +1,10 @@
 /** Parses the statements of a scenario. */
 
 import { correctedSpelling } from '../../util/text';
+import { blockSchema } from '../schema/schema';
 import type { AtStatement, ExpectStatement } from '../tree';
 import { parseActionPhrase } from './actions';
-import { isWord, spanOf, type Cursor } from './cursor';
+import { isWord, onSameLine, spanOf, type Cursor } from './cursor';
 import { parseExpect } from './expectations';
 import { finishLine, peekInLine, takeDuration, takeLine, takeWord } from './line';
 
@@ -48,6 +49,35 @@ function parseStrayStatement(cursor: Cursor): AtStatement {
     meant === undefined ? undefined : { title: `Change to '${meant}'`, span: word, newText: meant },
   );
   return { kind: 'at', span: { start: word.start, end }, time: undefined, action: undefined };
+}
+
+function hasFurtherStatement(cursor: Cursor): boolean {
+  const next = cursor.peek(1);
+  return cursor.peek().kind === ';' && onSameLine(next) && statementWords.some((word) => word === next.text);
+}
+
+/** Reports and skips a line of statements outside a scenario. Returns whether one came next. An unknown `parent` can be meant as a scenario. */
+export function skipMisplacedStatement(cursor: Cursor, parent: string | undefined): boolean {
+  const { kind, text, start, startsLine } = cursor.peek();
+  const next = cursor.peek(1);
+  const isAction = text === 'at' && startsLine && next.kind === 'number';
+  const isExpectation = text === 'expect' && isWord(next) && cursor.peek(2).kind !== '{';
+  if (kind !== 'name' || !(isAction || isExpectation) || !onSameLine(next)) return false;
+  if (parent !== undefined && !blockSchema(parent)) return false;
+  takeLine(cursor, true);
+  while (hasFurtherStatement(cursor)) {
+    cursor.next();
+    takeLine(cursor);
+  }
+  cursor.problems.push({
+    code: 'language/syntax',
+    severity: 'error',
+    message: `'${text}' is only allowed inside a scenario. Put this line between the braces of scenario NAME { … }.`,
+    span: { start, end: cursor.lastEnd() },
+    fix: undefined,
+    isMisplacedStatement: true,
+  });
+  return true;
 }
 
 /** Parses an action with an optional time (`0s fail node HostA`). `at` is also accepted. */

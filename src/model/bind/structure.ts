@@ -93,6 +93,9 @@ function howToKeepParent(keyword: string, parent: Block | undefined): string | u
   const around = parent.keyword.text;
   const name = writeName(parent.label.text);
   if (declarationNaming(keyword, around) !== undefined) return `Put it at the top of a file, with ${around} = ${name}.`;
+  const list = `${keyword}s`;
+  if (mayContain(undefined, keyword) && blockSchema(around)?.attributes[list])
+    return `Declare it at the top of a file, and list it here in ${list} = […].`;
   if (certainBlock(keyword, undefined) !== 'virtual_machine' || mayContain('group', around)) return undefined;
   return `Put it inside a group at the top of a file${around === 'node' ? `, with owner = ${name}` : ''}.`;
 }

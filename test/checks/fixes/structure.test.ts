@@ -37,6 +37,12 @@ it.each([
   ['group G { resource 1st { }  resource 2nd { }  resource R { depends_on = 1st and 2nd } }', 'group G { resource "1st" { }  resource "2nd" { }  resource R { depends_on = "1st" and "2nd" } }'],
   ['storage 3PAR|scenario S { at 0s fail storage 3PAR }', 'storage "3PAR"|scenario S { at 0s fail storage "3PAR" }'],
   ['defaults { storage { drive_size = 3.84TB } }', 'defaults { storage { drive_size = 3576GB } }'],
+  ['scenario S {|  at 0s fail node HV1|}|at 9m repair node HV1|expect no data loss', 'scenario S {|  at 0s fail node HV1|  at 9m repair node HV1|  expect no data loss|}'],
+  ['scenario S { at 0s fail node HV1 }|expect no data loss|site N', 'scenario S { at 0s fail node HV1; expect no data loss }|site N'],
+  ['scenario S { at 0s fail node HV1 }|at 9m repair node HV1; expect no data loss|site N', 'scenario S { at 0s fail node HV1; at 9m repair node HV1; expect no data loss }|site N'],
+  ['group G { network N { subnet = "10.9.0.0/24" } }', 'group G { }|network N { subnet = "10.9.0.0/24" }'],
+  ['group G { virtual_machine V { memory = 1GB }  workload A  workload B }', machine('workload A  workload B')],
+  ['group G {|  physical_disk Data|  virtual_machine V {|    memory = 1GB|  }|  vhd "F:\\v.vhdx" # system|}', 'group G {|  physical_disk Data|  virtual_machine V {|    memory = 1GB|    vhd "F:\\v.vhdx" # system|  }|}'],
 ])('fixes %j', (typed, meant) => {
   expect(fixText(designWith(typed)).text).toBe(designWith(meant));
   expect(errorsOf(designWith(meant))).toEqual([]);
@@ -59,6 +65,13 @@ it.each([
   [machine('main_workload = Mail'), 'Did you mean a workload block?'],
   ['node N { memory = 8GB  role = backup }', "'role'. 'hacluster explain"],
   ['group G { resource R { memory = 1GB } }', "'memory'. 'hacluster explain"],
+  ['group G { expect G online }', "'expect' is only allowed inside a scenario."],
+  ['node N { memory = 8GB  network Office }', 'list it here in networks = […].'],
+  ['node N { memory = 8GB  network Own { } }', 'list it here in networks = […].'],
+  [
+    'group G { virtual_machine V { memory = 1GB }  virtual_machine W { memory = 1GB }  vhd "F:\\v.vhdx" }',
+    'Put it inside a virtual_machine.',
+  ],
 ])('leaves %j to the user, and says %j', (typed, advice) => {
   const text = designWith(typed);
   expect(errorsOf(text).join()).toContain(advice);
