@@ -114,13 +114,22 @@ function describeLosses(context: Context): string | undefined {
   );
 }
 
+function isResumption({ kind, from, to }: TraceEvent): boolean {
+  return kind === 'node' && from === 'paused' && to === 'up';
+}
+
 /** Returns the first effect of an action, or all nodes that lose power with a site or rack. */
 function describeEffect(action: TraceEvent, events: readonly TraceEvent[]): string | undefined {
   if (isDriveAction(formOf(action))) return describeDriveEffect(events) || undefined;
   const effects = events.filter(({ cause }) => cause === action.id);
   const off = effects.filter(({ code }) => code === 'lost_power');
   if (off.length > 1) return `${formatSome(off.map(({ subject }) => subject.name))} lose power.`;
-  return effects[0] && `${effects[0].text}.`;
+  const [effect] = effects;
+  if (effect?.code === 'draining') return 'Its roles move to other nodes.';
+  if (effect?.kind === 'node' && effect.to === 'paused' && formOf(action) === 'pause node')
+    return 'It accepts no further roles.';
+  if (effect && isResumption(effect)) return 'It accepts roles again.';
+  return effect && `${effect.text}.`;
 }
 
 function describeActionPhase(context: Context): PhaseWords {
@@ -231,6 +240,14 @@ function describeRebalancing(events: readonly TraceEvent[]): PhaseWords {
   return { label: 'Rebalances', state: 'pending', headline: 'The cluster rebalances its roles', sentence };
 }
 
+/** Checks for a move by an order, a drain or its end. The headlines already say all that its event does. */
+function isOrderedMove({ events }: Run, event: TraceEvent | undefined): boolean {
+  if (event?.code !== 'placed') return false;
+  const cause = eventOf(events, event.cause ?? 0);
+  if (!cause) return false;
+  return cause.code === 'draining' || ['move group', 'resume node'].includes(formOf(cause));
+}
+
 function describeMoves({ run, events }: Context): PhaseWords {
   const all = events.filter(isMove);
   if (all[0] && isRebalancing(run, all[0])) return describeRebalancing(all);
@@ -265,7 +282,8 @@ function describeMoves({ run, events }: Context): PhaseWords {
   const end = eventOf(run.events, decisions[0]?.cause ?? 0);
   const awaited = end && awaitedNode(run, end.id);
   const failure = events.find(({ kind, to }) => kind === 'resource' && to === 'failed');
-  const usual = isFailover && !failure ? undefined : `${(failure ?? first)?.text ?? ''}.`;
+  const reason = failure ?? (isFailover || isOrderedMove(run, first) ? undefined : first);
+  const usual = reason && `${reason.text}.`;
   const firstOwners = new Map([...owners, ...newOwners(moves.toReversed())]);
   const later = [
     ...new Set([...owners].filter(([name, node]) => firstOwners.get(name) !== node).map(([, node]) => node)),

@@ -66,6 +66,18 @@ describe('the phases of a run', () => {
     expect([phase?.headline, phase?.sentence]).toEqual([headline, sentence]);
   });
 
+  it.each([
+    ['0s move group SQL-01 to LAB-02', 'SQL-01 moves to LAB-02', ''],
+    ['0s drain node LAB-03', 'LAB-03 is drained', 'Its roles move to other nodes.'],
+    ['0s drain node LAB-03', 'SQL-01 moves to LAB-02', ''],
+    ['0s pause node LAB-03', 'LAB-03 is paused', 'It accepts no further roles.'],
+    ['0s drain node LAB-03, 20m resume node LAB-03 failback', 'LAB-03 resumes', 'It accepts roles again.'],
+    ['0s drain node LAB-03, 20m resume node LAB-03 failback', 'SQL-01 moves to LAB-03', ''],
+  ])('of “%s” do not repeat “%s”', (actions, headline, sentence) => {
+    const phases = describePhases(lab, runIn('lab', `${actions}, 29m fail node LAB-01`));
+    expect(phases.find((phase) => phase.headline === headline)?.sentence).toBe(sentence);
+  });
+
   it('end when the replicas have caught up, if a site is repaired just as its role is back', () => {
     const sql = clusterOf(databaseDesign());
     const steps = ['0s fail site London', '20m force quorum on node DR', '21m force failover of Sales to DR'];
