@@ -7,6 +7,7 @@ import { targetsTrial } from '../../analysis/remedies/trials/targets';
 import type { FigureName } from '../../analysis/targets/misses';
 import { checkTargets, type TargetResult, type TargetsVerdict } from '../../analysis/targets/targets';
 import { targetOf, optionOfLoss } from '../../analysis/targets/wording';
+import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { tierHoldersOf } from '../../model/tiers';
 import { describeErrors } from '../../presentation/assumptions';
@@ -65,6 +66,14 @@ function targetsJson(
   };
 }
 
+function howToAssignTier({ tiers }: Cluster): string {
+  const [declared] = tiers.all;
+  if (!declared)
+    return 'Add, for example: tier Gold { rto = 15m  disaster_rto = 1d  disaster_rpo = 1d }  defaults { group { tier = Gold } }';
+  const assignment = `tier = ${writeName(declared.name)}`;
+  return `Write ${assignment} in a group, virtual_machine or application. For all roles, write: defaults { group { ${assignment} } }`;
+}
+
 export function targetsCommand(call: TargetsCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   const { file, format } = call;
   checkRemedyOptions(call);
@@ -73,9 +82,7 @@ export function targetsCommand(call: TargetsCall, stdin: Uint8Array, onProgress:
   const { cluster, documents } = design;
   if (blocking.length > 0) return notRunOutcome(format, documents[0]?.file ?? file, blocking);
   if (tierHoldersOf(cluster).size === 0)
-    throw new UsageError(
-      `nothing in ${file} has a tier. Add, for example: tier Gold { rto = 15m  disaster_rto = 1d  disaster_rpo = 1d }  defaults { group { tier = Gold } }`,
-    );
+    throw new UsageError(`nothing in ${file} has a tier. ${howToAssignTier(cluster)}`);
   if (cluster.nodes.all.length === 0)
     throw new UsageError(`${file} has no nodes, so nothing can run. Add a node block.`);
   const simulator = new FailureSimulator(cluster);

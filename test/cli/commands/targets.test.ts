@@ -84,15 +84,16 @@ describe('hacluster targets', () => {
     expect((await run(['targets', '-'], text)).stdout).toContain('STANDBY lacks the assigned devices');
   });
 
-  it('gives an example that works if nothing has a tier', async () => {
-    const text = tieredDesign(tiered.noTiers)
+  it.each([
+    ['', 'tier Gold'],
+    ['tier "Tier 1" { rto = 15m }', 'defaults {'],
+  ])('gives an example that works if nothing has a tier: %j', async (declared, start) => {
+    const text = `${tieredDesign(tiered.noTiers)}\n${declared}\n`
       .replace(/^defaults.*/m, '')
       .replaceAll(/^node H\d/gm, '$& { memory = 64GB }');
     const { status, stderr } = await run(['targets', '-'], text);
     expect(status).toBe(2);
-    expect((await run(['targets', '-'], text + stderr.slice(stderr.indexOf('tier Gold')))).stdout).toContain(
-      'unrecoverable',
-    );
+    expect((await run(['targets', '-'], text + stderr.slice(stderr.indexOf(start)))).stdout).toContain('unrecoverable');
   });
 
   it.each(['text', 'json'])('names the errors of a design in %s', async (format) => {

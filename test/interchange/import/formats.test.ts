@@ -166,7 +166,7 @@ describe('an import of what PowerShell has saved', () => {
     [
       'a console table',
       'Name   State\n----   -----\nSQL... Online\n',
-      /^a is text copied from a console.*ConvertTo-Json/,
+      /^a is text copied from a console.*collector script.*Get-VM \| ConvertTo-Json/,
     ],
     [
       'a list of servers without their memory',

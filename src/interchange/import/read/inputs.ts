@@ -48,7 +48,8 @@ interface Inputs {
   readonly unread: readonly Sheet[];
 }
 
-const howToExport = 'Get-ClusterGroup | ConvertTo-Json -Depth 4 | Set-Content groups.json -Encoding UTF8';
+const howToExport =
+  'For a cluster, run the collector script Get-HaClusterDesign.ps1. For virtual machines alone, run: Get-VM | ConvertTo-Json | Set-Content vms.json -Encoding UTF8';
 
 const sources =
   'Expected a table of virtual machines with their names and memory (RVTools, Live Optics, Nutanix Collector, Azure Migrate, VMM, PowerCLI, or your own), the file of the collector script Get-HaClusterDesign.ps1, the output of cmdlets such as Get-ClusterGroup, or a diagnostic archive.';
@@ -178,7 +179,7 @@ export class InputReader {
     if (isBinary(start)) return `${name} is not a text file. ${sources}`;
     const beginning = start.slice(0, 10_000);
     if (consoleTable.test(beginning) || consoleList.test(beginning))
-      return `${name} is text copied from a console, where names are cut off. Write the objects as JSON instead, for example: ${howToExport}`;
+      return `${name} is text copied from a console, where names are cut off. ${howToExport}`;
     if (laterJson.test(beginning))
       return `${name} has other text above its JSON. Delete the lines before the first [ or {.`;
     return this.#addCsv(readCsv(text, name), name);
