@@ -314,14 +314,21 @@ function addGraph(program: Command, onCall: OnCall): void {
     .option('--show <name>', 'svg, png: draw the dependencies of one application or role alone')
     .option('--cards', 'svg, png: draw every element as a card, instead of merging those that are alike')
     .option('-o, --output <file>', 'write to a file instead of standard output; required for png')
-    .action(
-      (
-        file: string,
-        { output, format = formatOfFile(output), view, width, after = [], cards = false, show }: GraphOptions,
-      ) => {
-        onCall({ command: 'graph', file, format, view, width, after, cards, show, output });
-      },
-    );
+    .action((file: string, { output, format: chosen, view, width, after = [], cards = false, show }: GraphOptions) => {
+      const format = chosen ?? formatOfFile(output);
+      onCall({
+        command: 'graph',
+        file,
+        format,
+        isFormatChosen: chosen !== undefined,
+        view,
+        width,
+        after,
+        cards,
+        show,
+        output,
+      });
+    });
 }
 
 function addCompare(program: Command, onCall: OnCall): void {

@@ -119,6 +119,8 @@ export interface GraphCall {
   readonly command: 'graph';
   readonly file: string;
   readonly format: 'json' | 'svg' | 'png' | 'mermaid' | 'dot';
+  /** Whether `--format` is given. */
+  readonly isFormatChosen: boolean;
   readonly view: ViewName | 'impact' | 'placement';
   /** Width of an image in px. */
   readonly width: number;

@@ -9,7 +9,7 @@ import { actionForms } from '../../language/schema/actions';
 import { blocks, blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema, BlockSchema } from '../../language/schema/types';
 import { certainBlock } from '../../model/bind/suggestions';
-import { heading, section, table, unwrapped, type Part, type Printout } from '../../presentation/printout';
+import { details, heading, section, table, unwrapped, type Part, type Printout } from '../../presentation/printout';
 import { groupBy } from '../../util/arrays';
 import { formatList } from '../../util/text';
 import { printedOutcome, UsageError, type CommandOutcome, type ExplainCall } from '../call';
@@ -44,6 +44,23 @@ function attributeLines([name, attribute]: readonly [string, AttributeSchema]): 
   return [`  ${name}: ${facts.filter(Boolean).join('; ')}`, `    ${attribute.doc}`];
 }
 
+/** A terminal describes this many attributes of a block. Of more, it only describes the required ones. */
+const maxDescribed = 8;
+
+function attributeSections({ attributes }: BlockSchema): Printout {
+  const all = Object.entries(attributes);
+  const described = section('Attributes:', all.flatMap(attributeLines));
+  if (all.length <= maxDescribed) return described;
+  const required = all.filter(([, attribute]) => attribute.required);
+  const optional = all.filter(([, attribute]) => !attribute.required).map(([name]) => name);
+  return details('the descriptions of all attributes', described, [
+    ...section('Required attributes:', required.flatMap(attributeLines)),
+    ...section('Optional attributes:', [`  ${optional.join(', ')}`]),
+    '',
+    "'hacluster explain ATTRIBUTE' describes one attribute.",
+  ]);
+}
+
 function blockText(keyword: string, schema: BlockSchema): Printout {
   const actions = schema.statements ? actionForms : [];
   return [
@@ -56,7 +73,7 @@ function blockText(keyword: string, schema: BlockSchema): Printout {
         .split('\n')
         .map((line) => unwrapped(`  ${line}`)),
     ),
-    ...section('Attributes:', Object.entries(schema.attributes).flatMap(attributeLines)),
+    ...attributeSections(schema),
     ...section(
       'Actions:',
       actions.map(({ pattern }) => `  ${formatActionPattern(pattern)}`),

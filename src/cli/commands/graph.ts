@@ -17,6 +17,7 @@ import type { Design } from '../../model/design';
 import { allGroups, findGroup } from '../../model/guest-clusters';
 import { sceneOf, sourceAtStart, sourceInRun } from '../../presentation/diagram-source';
 import { previewOfRun } from '../../presentation/impact/preview';
+import { variants } from '../../presentation/printout';
 import { runCaption } from '../../presentation/timeline/caption';
 import type { RunInput } from '../../run/input';
 import { Statuses } from '../../run/status/statuses';
@@ -52,6 +53,11 @@ interface Drawn {
 
 /** Consoles treat output as text and damage binary data. */
 const needsFile = 'PNG output needs a file. Add -o diagram.png.';
+
+const pictureHint = variants(
+  () => [],
+  () => ['This is the diagram as JSON. For a picture, add -o diagram.png or -o diagram.svg.'],
+);
 
 const withoutLetters =
   'The font for PNG files lacks some characters, which are missing in the diagram. Use --format svg to show them.';
@@ -155,8 +161,12 @@ export async function graphCommand(call: GraphCall, stdin: Uint8Array): Promise<
   const run = input && simulate(cluster, input);
   const shown = run ? sourceInRun(cluster, findings, run) : sourceAtStart(cluster, findings);
   const { content, notes = [] } = await draw(design, call, drawableOf(shown, call, run));
-  const stderr = notes.map((note) => `hacluster: ${note}\n`).join('');
-  if (call.output === undefined) return { ...printedOutcome(String(content), true), stderr };
+  const stderr = notes.map((note) => `hacluster: ${note}`);
+  if (call.output === undefined)
+    return {
+      ...printedOutcome(String(content), true),
+      stderr: call.isFormatChosen ? stderr : [...stderr, pictureHint],
+    };
   const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content;
   return { ...printedOutcome('', true), stderr, writes: [{ file: call.output, bytes }] };
 }

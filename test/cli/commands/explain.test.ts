@@ -3,7 +3,7 @@ import { knownCodes } from '../../../src/checks/codes';
 import { everyBlockDesign } from '../../../src/language/reference/block-examples';
 import { blocks } from '../../../src/language/schema/schema';
 import { errorsOf } from '../../checks/support';
-import { run } from '../run';
+import { run, runInTerminal } from '../run';
 
 it('prints every part of the page of each rule, without the links and tables of Markdown', async () => {
   for (const { code } of knownCodes) {
@@ -47,4 +47,14 @@ it.each([
   ['subnet', /In network:\n {2}subnet: /],
 ])('prints the attribute %s with its blocks', async (word, expected) => {
   expect((await run(['explain', word])).stdout).toMatch(expected);
+});
+
+it.each([
+  ['virtual_machine', 'memory', true],
+  ['virtual_machine', 'restart_delay', false],
+  ['virtual_machine --verbose', 'restart_delay', true],
+  ['tier', 'disaster_rpo', true],
+])('in a terminal, explain %s names %s, and describes it: %s', async (words, name, isDescribed) => {
+  const { stdout } = await runInTerminal(['explain', ...words.split(' ')]);
+  expect([stdout.includes(name), stdout.includes(`\n  ${name}: `)]).toEqual([true, isDescribed]);
 });

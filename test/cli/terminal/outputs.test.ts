@@ -200,3 +200,11 @@ it('names a written file in a terminal only', async () => {
   expect(await screen(args)).toMatch(/^\nWrote\slab\.mmd\.\n$/);
   expect(await run(args)).toMatchObject({ status: 0, stdout: '', stderr: '' });
 });
+
+it('graph says how to get a picture, but only in a terminal and without --format', async () => {
+  const piped = await run(['graph', lab]);
+  const shown = await runInTerminal(['graph', lab]);
+  const chosen = await runInTerminal(['graph', lab, '--format', 'json']);
+  expect(shown.stdout).toBe(piped.stdout);
+  expect([shown.stderr, piped.stderr, chosen.stderr]).toEqual([expect.stringContaining('-o diagram.png'), '', '']);
+});
