@@ -19,7 +19,7 @@ import { machineOutageCells } from './machine-table/outages';
 import { withQuestions } from './questions/verdict';
 import { questionViews } from './questions/view';
 import { factQuestions } from './targets/offers';
-import { designVerdictRow, failureVerdicts } from './side-bar/verdicts';
+import { designVerdictRow, failureVerdicts, withAssumptionRows } from './side-bar/verdicts';
 import { assumptionsOfTargets, describeDesignErrors, leadingVerdict } from './targets/verdict';
 import {
   applicationFaultRows,
@@ -77,7 +77,11 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
   const leading = targets && leadingVerdict(cluster, found, targets, errors);
   const verdict = verdictOnFailures(cluster, found);
   const facts = factQuestions(cluster, targets);
-  const sideBarWith = (
+  const assumed = {
+    targets: targets ? assumptionsOfTargets(cluster, targets) : [],
+    failures: assumptionsOfFailures(cluster, { ...found, skipped: [] }),
+  };
+  const verdictsWith = (
     ofTargets: readonly OpenQuestion[],
     ofFailures: readonly OpenQuestion[],
   ): readonly VerdictRow[] => [
@@ -90,17 +94,13 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
       questionViews(cluster, ofFailures),
     ),
   ];
-  yield { sideBar: sideBarWith([], []) };
+  yield { sideBar: withAssumptionRows(verdictsWith([], []), assumed) };
   const ofTargets = yield* mapProgress(targetQuestions(simulator, targets, errors), () => undefined);
   const ofFailures = yield* mapProgress(failureQuestions(cluster, found), () => undefined);
   // What is not tested is never folded: a failure has its own row, and a skipped kind a note.
-  const assumptions = unique(
-    [
-      ...(targets ? assumptionsOfTargets(cluster, targets) : []),
-      ...assumptionsOfFailures(cluster, { ...found, skipped: [] }),
-    ],
-    ({ text }) => text,
-  ).filter(({ untested }) => untested === 0);
+  const assumptions = unique([...assumed.targets, ...assumed.failures], ({ text }) => text).filter(
+    ({ untested }) => untested === 0,
+  );
   const questions = [...questionViews(cluster, [...ofTargets, ...ofFailures]), ...facts];
   const notes = [
     ...questions.slice(0, maxQuestionNotes).map((view) => `Open question: ${view.question}`),
@@ -119,7 +119,7 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
       notes,
       assumptions,
     },
-    sideBar: sideBarWith(ofTargets, ofFailures),
+    sideBar: withAssumptionRows(verdictsWith(ofTargets, ofFailures), assumed),
     machines: yield* machineOutageCells(simulator, found),
   };
 }

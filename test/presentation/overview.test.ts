@@ -26,6 +26,25 @@ describe('a single point of failure in the side bar', () => {
   });
 });
 
+describe('an assumption that a green verdict relies on', () => {
+  const sketch = `cluster C { version = "2022"  quorum { witness = "cloud" } }
+node A { memory = 64GB }
+node B { memory = 64GB }
+server NAS
+group V { owner = A  virtual_machine V { memory = 8GB  vhd "\\\\FS\\VMs\\v.vhdx" } }
+`;
+  it.each([
+    ['without tiers', sketch, ['tolerance']],
+    ['with tiers', `${sketch.replace('owner', 'tier = T  owner')}tier T { rto = 1h }`, ['targets']],
+    ['after an amber verdict', sketch.replace('quorum', 'domain_controllers = []  quorum'), ['singlePoints']],
+    ['not below a red verdict', sketch.replace('B { memory = 64GB', 'B { memory = 4GB'), []],
+  ])('is in the side bar once: %s', (_, text, keys) => {
+    const { sideBar } = runToEnd(simulateSingleFaults(designOf(text)));
+    const showing = sideBar.filter(({ rows }) => rows?.some(({ label }) => label.includes('shares of FS')));
+    expect(showing).toMatchObject(keys.map((key) => ({ key, tone: 'good', children: 'expanded' })));
+  });
+});
+
 describe('If it fails', () => {
   const shop = `cluster C { version = "2022"  quorum { witness = "cloud" } }
 node A { memory = 64GB }

@@ -12,6 +12,7 @@ import {
 } from '../../analysis/tolerance/single-faults';
 import { ids } from '../../diagram/ids';
 import type { Cluster } from '../../model/cluster';
+import type { Assumption } from '../../protocol/assumptions';
 import type { ListedQuestion, QuestionView } from '../../protocol/questions';
 import type { SideBarRow, VerdictRow } from '../../protocol/side-bar';
 import { present } from '../../util/arrays';
@@ -80,6 +81,25 @@ function withQuestionRows(row: VerdictRow, questions: readonly ListedQuestion[])
   if (questions.length === 0) return row;
   const rows = firstQuestions(questions, maxQuestionRows).map((view) => ({ ...questionRow(view), page: row.page }));
   return { ...row, children: 'expanded', rows };
+}
+
+function assumptionRow({ text, advice }: Assumption, { page }: VerdictRow): SideBarRow {
+  return { key: text, label: text, description: '', detail: advice, page, ...marks.info };
+}
+
+/** Lists below each green verdict what it relies on, unless a verdict above it has done so. */
+export function withAssumptionRows(
+  verdicts: readonly VerdictRow[],
+  assumptions: Readonly<Record<'targets' | 'failures', readonly Assumption[]>>,
+): readonly VerdictRow[] {
+  const listed = new Set<string>();
+  return verdicts.map((verdict) => {
+    const all = verdict.page === 'targets' ? assumptions.targets : assumptions.failures;
+    const shown = all.filter(({ isShown, text }) => isShown && !listed.has(text));
+    if (verdict.tone !== 'good' || shown.length === 0) return verdict;
+    for (const { text } of shown) listed.add(text);
+    return { ...verdict, children: 'expanded', rows: shown.map((assumption) => assumptionRow(assumption, verdict)) };
+  });
 }
 
 /** The row is narrow, so it has the brief form. The tooltip has all of the verdict. */
