@@ -36,13 +36,20 @@ const withScenario = `${clinic}scenario Drill {\n at 0s fail node A\n expect no 
 describe('the chapters of the report', () => {
   it('are in order', () => {
     const titles = reportOf(clinic).sections.map(({ title }) => title);
-    expect(titles.join()).toBe('Requirements,Design,Failures,Sizing,Operation,Acceptance tests,Appendix');
+    expect(titles.join()).toBe('Design,Failures,Sizing,Operation,Acceptance tests,Appendix');
   });
 
   it.each([
-    ['Applications', '| Records | (FE1 or FE2) and SQL | Top |', clinic],
-    ['Applications', '| Records | (FE1 or FE2) and SQL |', clinic.replaceAll('tier = Top', '')],
-    ['Tiers', '| Top | 10 min (assumed) | 0 s | 12 h |', clinic.replace('rto = 10m', '$&  assumed = ["rto"]')],
+    ['Dependencies', '| Records | (FE1 or FE2) and SQL |', clinic],
+    ['Please confirm', 'targets of tier Top', clinic.replace('rto = 10m', '$&  assumed = ["rto"]')],
+    ['Targets that are not met', 'Shop', tieredDesign(tiered.slowRestore)],
+    ['Manual recovery', /site London\. Follow the runbook.* back within 1 h 1 min.* allows 1 h /, databaseDesign()],
+    [
+      'Virtual machines',
+      /The same for all: volume CSV; priority Medium;[^]*\| Memory \| Processors \| Storage \|\n/,
+      tieredDesign(tiered.noTiers),
+    ],
+    ['Virtual machines', '| Priority |', clinic.replace('owner = A', '$&  priority = high')],
     ['Nodes and servers', '| A | 64 GB | Row 2 |', clinic.replace('node A {', '$& description = "Row 2"')],
     ['Networks and cabling', /\| NIC2 \| LAN1 \| .* \| H3 \|/, cabledDesign('adapter NIC2 { switch = LAN1 }')],
     ['Copies', '| CSV1 | SouthSAN | synchronous | automatic |', replicatedDesign],
@@ -70,12 +77,24 @@ describe('the chapters of the report', () => {
     expect(sectionOf(text, title)).toMatch(expected);
   });
 
-  it('have no downtime in a year while a single point of failure has no rate', () => {
-    expect(sectionOf(`${clinic}defaults { node { mtbf = 660d } }`, 'Downtime in a year')).toBeUndefined();
+  it.each([
+    ['Downtime in a year', 'a single point of failure has no rate', `${clinic}defaults { node { mtbf = 660d } }`],
+    [
+      'Downtime in a year',
+      'all rates are assumed',
+      poolDesign({ nodes: 3 }).replaceAll('64GB', '64GB\n# assumed: mtbf\nmtbf = 660d\n'),
+    ],
+    ['What each failure does', 'the first page has the failures', tieredDesign(tiered.noTiers)],
+    ['Manual recovery', 'no manual steps help', tieredDesign()],
+    ['Dependencies', 'it only has a diagram', smallDesign(2, ['8@H1'])],
+  ])('leave out %s if %s', (title, _, text) => {
+    expect(sectionOf(text, title)).toBeUndefined();
   });
 
-  it('have no heading in Markdown for a diagram alone', () => {
-    expect(sectionOf(clinic, 'Dependencies')).toBeUndefined();
+  it('do not repeat what the verdict relies on', () => {
+    const text = tieredDesign({ ...tiered.smallStandby, copies: 'server DR\nreplication R { destination = DR }' });
+    expect(sectionOf(text, 'What the verdict relies on')).toContain('DR has enough memory');
+    expect(sectionOf(text, 'Assumptions')).not.toContain('DR has enough memory');
   });
 
   it.each([
@@ -153,8 +172,8 @@ describe('the report of a pool', () => {
     ['What this requires', '| License | 2 | 16 cores, Windows Server Datacenter'],
     ['What this requires', '2 TB usable as two-way mirror (1.8 TB in Windows)'],
     ['Storage and volumes', '| V | Pool | 1780 GB |'],
-    ['What each failure does', '| Any one of 2 nodes · longest: N2 | 12 VMs are back'],
-    ['What each failure does', '| A drive of Pool · such as in N1 | No outage |'],
+    ['How soon everything is back', '| Any one of 2 nodes · longest: N2 | 12 VMs are back'],
+    ['How soon everything is back', '| A drive of Pool · such as in N1 | No outage |'],
     ['Single failures', '| Pull one capacity drive out of node N1. | No outage. |'],
   ])('has in %s: %s', (title, text) => {
     expect(sectionOf(pooled, title)).toContain(text);

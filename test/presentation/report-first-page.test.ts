@@ -81,6 +81,15 @@ describe('the first page of the report', () => {
     expect(firstPageOf(text)).toMatch(expected);
   });
 
+  it.each([
+    ['safe', 'Nightly', false],
+    ['at risk', '', true],
+  ])('only has a row for a stopped VM that misses a target: its data is %s', (_, copies, hasRow) => {
+    const text = `${tieredDesign()}group Old { tier = Gold  protected_by = [${copies}]
+virtual_machine Old { state = off  memory = 1GB  vhd "C:/ClusterStorage/V/old.vhdx" { size = 1GB } } }`;
+    expect(firstPageOf(text).includes('| Gold · Old |')).toBe(hasRow);
+  });
+
   // 3 × (400 GB + 16 GB of saved memory) ÷ 0.8 are 1,560 GB or 1.68 TB of a vendor; 1,200 GB are 1.29 TB.
   it.each<readonly [string, string, string | RegExp]>([
     ['the nodes of the design, although fewer would do', tieredDesign(), '| Node | 3 | 64 GB of memory |'],
@@ -153,6 +162,7 @@ describe('the first page of the report', () => {
   it.each<readonly [string, string]>([
     [tieredDesign(), 'The loss of the building.'],
     [tieredDesign(), 'no downtime or loss of data is calculated for MAIL.'],
+    [tieredDesign(), 'A failure in the cabling of Heartbeat.'],
     [withReplicas, 'The design has no backup.'],
     [tieredDesign({ copies: 'site B\nserver NAS { site = B }', roles: '' }), 'The loss of the building.'],
     [tieredDesign({ ...tiered.noTiers, ...tiered.noCopy }), 'which stops services until a repair.'],

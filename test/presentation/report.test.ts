@@ -29,7 +29,7 @@ function leadOf({ cover }: ReportDocument, title: string): string | undefined {
 
 /** Each row as one line, with the second line of a cell in brackets. */
 function failuresOf(report: ReportDocument): readonly string[] {
-  const [table] = sectionsOf(report).find(({ title }) => title === 'What each failure does')?.tables ?? [];
+  const [table] = sectionsOf(report).find(({ title }) => title === 'How soon everything is back')?.tables ?? [];
   return (table?.rows ?? []).map((row, index) =>
     row
       .map((text, column) => [text, table?.details?.[index]?.[column]] as const)
@@ -40,7 +40,7 @@ function failuresOf(report: ReportDocument): readonly string[] {
 }
 
 function sectionsOf(report: ReportDocument): ReportDocument['sections'] {
-  return report.sections.flatMap(({ sections = [] }) => sections);
+  return [...(report.cover?.sections ?? []), ...report.sections.flatMap(({ sections = [] }) => sections)];
 }
 
 function rowsOf(report: ReportDocument, title: string): readonly (readonly string[])[] {
@@ -91,6 +91,11 @@ group Files { owner = HV-01  physical_disk Data { ${more} }  generic_service Sha
       designOf(2, ['4GB', '4GB']),
       /^Any one of 2 nodes \[longest: HV-01] \| VM1 is/m,
     ],
+    [
+      'which single points share a row',
+      `${designOf(4, ['29GB', '29GB', '29GB', '29GB'])}\nnode Small { memory = 8GB }`,
+      /^One of 4 nodes \[HV-01, HV-02, HV-03 or HV-04; single point/m,
+    ],
     ['what has no effect', designOf(3, []), /^Any one of 3 nodes \| No outage$/m],
     [
       'what stays down, and why',
@@ -139,7 +144,7 @@ group Files { owner = HV-01  physical_disk Data { ${more} }  generic_service Sha
   it.each([
     ['without virtual machines', withoutMachines, 'Virtual machines'],
     ['without findings', withoutMachines, 'Findings'],
-    ['without nodes', 'cluster "C" { version = "2022" }', 'What each failure does'],
+    ['without nodes', 'cluster "C" { version = "2022" }', 'How soon everything is back'],
   ])('leaves out a chapter %s', (_, design, title) => {
     expect(sectionsOf(reported(design)).map((one) => one.title)).not.toContain(title);
   });
@@ -173,14 +178,14 @@ group V { virtual_machine V { memory = 1GB  assumed = ["memory"] } }`;
     const cells = [report.subtitle, ...sectionsOf(report).flatMap(({ title }) => rowsOf(report, title).flat())];
     expect(cells.filter((cell) => cell.includes('(assumed)'))).toEqual([
       'Windows Server 2025 (assumed)',
-      'FS (assumed)',
-      '1 Gbit/s (assumed)',
-      'S (assumed)',
-      '\\\\FS\\W (assumed)',
       'The witness (assumed)',
       'Switch S (assumed)',
       'Any one of 2 adapters (assumed)',
       'Server FS (assumed)',
+      'FS (assumed)',
+      '1 Gbit/s (assumed)',
+      'S (assumed)',
+      '\\\\FS\\W (assumed)',
       'Block the access to the witness (assumed).',
       'Unplug adapter NIC on A (assumed).',
       'Turn off server FS (assumed).',

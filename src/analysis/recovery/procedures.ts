@@ -1,5 +1,5 @@
 /** Finds the single failures that manual steps recover, and simulates when their services are back. */
-import { dataOwnersOf } from '../../model/copies';
+import { dataOwnersOf, type DataOwner } from '../../model/copies';
 import { worstOutcome } from '../failures/outcome';
 import type { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
@@ -15,6 +15,8 @@ import { timedRecovery } from './timed-runs';
 export interface Procedure<Step> {
   readonly failure: FailureCase;
   readonly steps: readonly Step[];
+  /** What the steps bring back. */
+  readonly recovered: readonly DataOwner[];
   /** The recovery of the last service that the steps bring back. */
   readonly option: RecoveryOption | undefined;
 }
@@ -36,10 +38,9 @@ export function* findProcedures<Step>(
     const outcome = worstOutcome(simulator.outcomes([failure.fault]));
     const timed = yield* timedRecovery(simulator, outcome, progress);
     const plan = new RecoveryPlan(new SimulatedRecovery(simulator, outcome, timed));
-    const options = dataOwnersOf(simulator.cluster)
-      .map((owner) => plan.of(owner))
-      .filter(({ method }) => method === 'administrator');
-    procedures.push({ failure, steps, option: options.length > 0 ? options.reduce(later) : undefined });
+    const recovered = dataOwnersOf(simulator.cluster).filter((owner) => plan.of(owner).method === 'administrator');
+    const options = recovered.map((owner) => plan.of(owner));
+    procedures.push({ failure, steps, recovered, option: options.length > 0 ? options.reduce(later) : undefined });
   }
   return procedures;
 }

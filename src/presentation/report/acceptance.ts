@@ -3,6 +3,7 @@ import { allDown, isAnyApplicationDown, worstOutcome } from '../../analysis/fail
 import { outcomeRow } from '../../analysis/failures/wording';
 import { planMoves } from '../../analysis/moves/moves';
 import type { Progress } from '../../analysis/progress';
+import { rankOf } from '../../analysis/recovery/option';
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
@@ -11,7 +12,8 @@ import { formatDuration, formatRoundedUp } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
 import type { FaultKind } from '../../model/kinds';
 import { hasAvailabilityGroup } from '../../model/replicas';
-import { distinct, groupBy } from '../../util/arrays';
+import { reactionTimeOf } from '../../model/tiers';
+import { distinct, groupBy, unique } from '../../util/arrays';
 import { paragraph } from '../../util/text';
 import { moveDetails } from '../moves';
 import { destinationName } from '../recovery/copies';
@@ -19,7 +21,8 @@ import { formatFault } from '../verdict';
 import { isFaultAssumed, markAssumed } from './assumed';
 import { formatSpeed } from './design';
 import { reportSection, type ReportSection, type ReportTable } from './document';
-import { namesOrCount } from './members';
+import { formatMembers, namesOrCount } from './members';
+import { describeRecoveryOption, formatFailureCase, type ReportedRecovery } from './recovery';
 import type { ReportedScenario } from './scenarios';
 
 type AcceptanceTest = readonly [action: string, expected: string];
@@ -94,6 +97,21 @@ function driveTests({ drives }: ReportedFailures): readonly AcceptanceTest[] {
     .map(({ node, outcome }) => [`Pull one capacity drive out of node ${node}.`, `${outcomeRow(outcome)}.`]);
 }
 
+/** Returns one failure of each kind that manual steps recover, the slowest. The same steps are only rehearsed once. */
+function manualRecoveryTests(cluster: Cluster, { planned }: ReportedRecovery): readonly AcceptanceTest[] {
+  const slowestFirst = planned
+    .flatMap(({ option, ...procedure }) => (option ? { ...procedure, option } : []))
+    .sort((left, right) => rankOf(right.option, 'downtime') - rankOf(left.option, 'downtime'));
+  const different = unique(slowestFirst, ({ steps }) => steps.join('\n'));
+  return unique(different, ({ failure }) => failure.fault.kind).map(({ failure, recovered, option }) => {
+    const name = markAssumed(formatFailureCase(failure), isFaultAssumed(cluster, failure.fault));
+    return [
+      `${failureActions[failure.fault.kind]} ${name}. Follow the runbook to recover, and to fail back.`,
+      `For ${formatMembers(cluster, recovered)}: ${describeRecoveryOption(option)}. That allows ${formatDuration(reactionTimeOf(cluster))} for the manual steps.`,
+    ];
+  });
+}
+
 /** The time to copy 100 GB at 1 Mbit/s, in ms. */
 const sampleRestore_ms = (100 * 1024 ** 3) / 125;
 
@@ -136,6 +154,7 @@ export const acceptanceLead =
 export function acceptanceSections(
   cluster: Cluster,
   failures: ReportedFailures,
+  recovery: ReportedRecovery,
   scenarios: readonly ReportedScenario[],
 ): readonly ReportSection[] {
   const withActions = scenarios.filter(({ actions }) => actions.length > 0);
@@ -144,6 +163,7 @@ export function acceptanceSections(
     reportSection('Single failures', {
       tables: [testTable([...failureTests(cluster, failures), ...driveTests(failures)])],
     }),
+    reportSection('Manual recovery', { tables: [testTable(manualRecoveryTests(cluster, recovery))] }),
     reportSection('Replicas and backups', { tables: [testTable(copies.map((copy) => copyTest(cluster, copy)))] }),
     reportSection('Scenarios of the design', { tables: [testTable(withActions.map(scenarioTest))] }),
   ];

@@ -72,7 +72,10 @@ export function describeAssumed(cluster: Cluster): string {
       'VM',
       virtualMachines.all.filter((one) => isAssumed(one, 'memory')),
     ).map((some) => `the memory of ${some}`),
-    ...(cluster.tiers.all.some(({ values }) => values.assumed?.length) ? ['the targets that are marked'] : []),
+    ...named(
+      'tier',
+      cluster.tiers.all.filter(({ values }) => values.assumed?.length),
+    ).map((some) => `targets of ${some}`),
   ];
   return parts.length > 0 ? `These were assumed: ${parts.join('; ')}.` : '';
 }

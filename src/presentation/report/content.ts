@@ -16,17 +16,16 @@ import { factQuestions } from '../targets/offers';
 import { leadingVerdict } from '../targets/verdict';
 import { failuresSection, failureTimesSection } from '../tolerance/report';
 import { acceptanceLead, acceptanceSections } from './acceptance';
-import { appendixSections } from './appendix';
+import { appendixSections, reportAssumptions } from './appendix';
 import { describeAssumed, isReleaseAssumed, markAssumed } from './assumed';
 import { designSections } from './design';
 import { reportSection, type ReportDocument, type ReportSection } from './document';
-import { formatMembers } from './members';
 import { orderSection } from './order';
 import { describeSitesLimit, type ReportedPlans } from './plans';
 import { noRecovery, recoverySections, type ReportedRecovery } from './recovery';
-import { recoveryTimesSection, requirementSections } from './requirements';
 import { describeFailedScenarios, scenarioSections, type ReportedScenario } from './scenarios';
 import { describeDesign, describeNotCovered } from './summary';
+import { missedTargetsSection, recoveryTimesSection } from './targets';
 
 /** The answers that a report arranges. */
 export interface ReportSource {
@@ -39,22 +38,6 @@ export interface ReportSource {
   readonly scenarios?: readonly ReportedScenario[];
   readonly recovery?: ReportedRecovery | undefined;
   readonly date?: string;
-}
-
-function describeStart(cluster: Cluster, { delayedMachines }: ReportedFailures): readonly string[] {
-  const paused = cluster.nodes.all.filter(({ values }) => values.state === 'paused').map(({ name }) => name);
-  const [node, them] = delayedMachines.length === 1 ? ['its node', 'it'] : ['their nodes', 'them'];
-  const [is, takes, it] = paused.length === 1 ? ['is', 'takes', 'it is'] : ['are', 'take', 'they are'];
-  return [
-    ...(delayedMachines.length > 0
-      ? [
-          `${formatMembers(cluster, delayedMachines)} cannot start at once on ${node} in the design; the cluster starts ${them} later.`,
-        ]
-      : []),
-    ...(paused.length > 0
-      ? [`${formatList(paused)} ${is} paused and ${takes} no virtual machines until ${it} resumed.`]
-      : []),
-  ];
 }
 
 /** The first page and the chapter *Failures* say what these rules find. */
@@ -87,21 +70,17 @@ function chaptersOf(source: ReportSource): readonly ReportSection[] {
   const hasNodes = cluster.nodes.all.length > 0;
   const limit = describeSitesLimit(cluster);
   return [
-    ...chapter('Requirements', requirementSections(cluster, failures.targets)),
     ...chapter(
       'Design',
       designSections(cluster, failures),
       'This chapter shows the design as it is today, before any growth.',
     ),
-    ...chapter(
-      'Failures',
-      [
-        ...(hasNodes ? [failuresSection(design, failures, recovery)] : []),
-        ...present(plans?.downtime),
-        ...scenarioSections(scenarios),
-      ],
-      paragraph(...describeStart(cluster, failures)),
-    ),
+    ...chapter('Failures', [
+      ...(failures.targets && hasNodes ? [failuresSection(design, failures, recovery)] : []),
+      ...present(failures.targets && missedTargetsSection(cluster, failures.targets)),
+      ...present(plans?.downtime),
+      ...scenarioSections(scenarios),
+    ]),
     ...chapter('Sizing', [
       ...(limit
         ? [reportSection('What is needed', { lead: `${limit} See the page Capacity in HA Cluster Designer.` })]
@@ -117,7 +96,7 @@ function chaptersOf(source: ReportSource): readonly ReportSection[] {
     ]),
     ...chapter(
       'Acceptance tests',
-      [...present(plans?.moves), ...acceptanceSections(cluster, failures, scenarios)],
+      [...present(plans?.moves), ...acceptanceSections(cluster, failures, recovery, scenarios)],
       acceptanceLead,
     ),
     ...chapter('Appendix', appendixSections(design, failures, findingsOf(source))),
@@ -154,9 +133,11 @@ export function clusterReport(source: ReportSource): ReportDocument {
   const failedScenarios = describeFailedScenarios(scenarios);
   const isDoubtful = mark === 'none' || (mark === 'green' && failedScenarios.length > 0);
   const problems = describeProblems(diagnostics);
+  const shown = reportAssumptions(cluster, failures).filter(({ isShown }) => isShown);
   const firstPage = [
     targets ? recoveryTimesSection(cluster, targets, errors) : failureTimesSection(design, failures, recovery),
     orderSection(cluster, sizing, targets, recovery),
+    reportSection('What the verdict relies on', { lead: paragraph(...shown.map(({ text }) => text)) }),
     reportSection('Not covered', { lead: describeNotCovered(cluster, failures, recovery, sizing?.needed) }),
     reportSection('To correct', {
       lead: paragraph(...problems, problems.length > 0 && 'See Findings in the appendix.', ...failedScenarios),

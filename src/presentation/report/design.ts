@@ -1,6 +1,7 @@
 /** The chapter *Design* of the report: the four diagrams, each with the tables of what is to be built. */
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import { formatBytes } from '../../diagram/labels';
+import { dependencyText } from '../../interchange/export/values';
 import { formatSize, sizeUnits } from '../../language/schema/units';
 import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
@@ -213,6 +214,17 @@ function copyTables(cluster: Cluster): readonly ReportTable[] {
   ];
 }
 
+function needsTable({ applications }: Cluster): ReportTable {
+  const rows = applications.all.map(({ name, values }) => [name, values.needs ? dependencyText(values.needs) : '']);
+  return { head: ['Application', 'Needs'], numbers: [], rows };
+}
+
+function descriptionLines({ applications, tiers }: Cluster): readonly string[] {
+  return [...applications.all, ...tiers.all].flatMap(({ name, values }) =>
+    values.description ? `${name}: ${values.description}` : [],
+  );
+}
+
 export function designSections(cluster: Cluster, { owners }: ReportedFailures): readonly ReportSection[] {
   const { nodes, groups, networks, disks } = cluster;
   const roles = groups.all.filter(isOtherRole);
@@ -227,7 +239,11 @@ export function designSections(cluster: Cluster, { owners }: ReportedFailures): 
       ...(nodes.all.length > 0 && { diagram: 'overview' }),
     }),
     reportSection('Roles without virtual machines', { tables: [roleTable] }),
-    reportSection('Dependencies', groups.all.length > 0 ? { diagram: 'dependencies' } : {}),
+    reportSection('Applications and tiers', { list: descriptionLines(cluster) }),
+    reportSection(
+      'Dependencies',
+      groups.all.length > 0 ? { diagram: 'dependencies', diagramTable: needsTable(cluster) } : {},
+    ),
     reportSection('Networks and cabling', {
       tables: [...networkTables(cluster), ...cablingTables(cluster)],
       ...(networks.all.length > 0 && { diagram: 'network' }),

@@ -45,6 +45,8 @@ export interface ReportSection {
   readonly list: readonly string[];
   /** Only in HTML. */
   readonly diagram?: ViewName;
+  /** Only in Markdown, in place of the diagram. */
+  readonly diagramTable?: ReportTable;
   /** Numbered steps, after the list. */
   readonly steps?: readonly Instruction[];
   /** The number of the first step; 1 by default. */

@@ -31,12 +31,19 @@ export function describeSitesLimit(cluster: Cluster): string | undefined {
 
 type SectionWork = Generator<Progress, Partial<ReportSection>, undefined>;
 
-function textsWithout(assumptions: readonly Assumption[], known: readonly string[]): readonly string[] {
-  return assumptions.map(({ text }) => text).filter((text) => !known.includes(text));
+function textsWithout(assumptions: readonly Assumption[], known: readonly Assumption[]): readonly string[] {
+  return assumptions.map(({ text }) => text).filter((text) => known.every((assumption) => assumption.text !== text));
+}
+
+/** A figure from assumed failure rates alone says nothing about the customer's hardware. */
+function hasStatedRate(cluster: Cluster): boolean {
+  return ratedFaults(cluster, possibleFaults(cluster, faultKinds))
+    .flatMap(({ fault }) => elementToRate(cluster, fault) ?? [])
+    .some((element) => !isRateAssumed(cluster, element));
 }
 
 /** A figure that leaves out a single point of failure would mislead, so there is none then. */
-function* downtimeParts(simulator: FailureSimulator, known: readonly string[]): SectionWork {
+function* downtimeParts(simulator: FailureSimulator, known: readonly Assumption[]): SectionWork {
   const { cluster } = simulator;
   const all = possibleFaults(cluster, faultKinds);
   const rated = new Set(ratedFaults(cluster, all).map(({ fault }) => fault));
@@ -58,7 +65,7 @@ function* downtimeParts(simulator: FailureSimulator, known: readonly string[]): 
   };
 }
 
-function* updateParts(simulator: FailureSimulator, known: readonly string[]): SectionWork {
+function* updateParts(simulator: FailureSimulator, known: readonly Assumption[]): SectionWork {
   const { cluster } = simulator;
   const plan = yield* planMaintenance(cluster, maintenanceSettingsOf(cluster), simulator);
   if (plan.steps.length + plan.refusedDrains.length === 0) return {};
@@ -95,14 +102,13 @@ function* updateParts(simulator: FailureSimulator, known: readonly string[]): Se
   };
 }
 
-/** `known`: the assumptions in the appendix, which are not repeated. */
+/** `known`: the assumptions on the first page and in the appendix, which are not repeated. */
 export function* reportedPlans(
   simulator: FailureSimulator,
-  known: readonly string[],
+  known: readonly Assumption[],
 ): Generator<Progress, ReportedPlans, undefined> {
   const { cluster, services } = simulator;
   const isLarge = services.length > reportLimits.services || cluster.nodes.all.length > reportLimits.nodes;
-  const isRated = ratedFaults(cluster, possibleFaults(cluster, faultKinds)).length > 0;
   function* unlessLarge(page: string, work: SectionWork): SectionWork {
     const limit = `${reportLimits.nodes} nodes or ${formatNumber(reportLimits.services)} running roles`;
     return isLarge
@@ -112,7 +118,9 @@ export function* reportedPlans(
   return {
     downtime: reportSection(
       'Downtime in a year',
-      isRated ? yield* inPart('Downtime in a year', unlessLarge('Availability', downtimeParts(simulator, known))) : {},
+      hasStatedRate(cluster)
+        ? yield* inPart('Downtime in a year', unlessLarge('Availability', downtimeParts(simulator, known)))
+        : {},
     ),
     updates: reportSection(
       'Plan for updates',

@@ -80,7 +80,7 @@ function servicesAmong(uses: readonly CopyUse[]): readonly CopyUse[] {
   return uses.filter(({ members }) => members[0]?.kind !== 'application');
 }
 
-function describeOption(option: RecoveryOption): string {
+export function describeRecoveryOption(option: RecoveryOption): string {
   const { ms, missing } = option.dataLoss;
   const loss = missing ? 'data may be lost' : `up to ${formatRoundedUp(ms)} of data lost`;
   return `${formatDowntime(option)}${ms === Infinity || (ms === 0 && !missing) ? '' : `, ${loss}`}`;
@@ -99,10 +99,10 @@ export function recoveryAfter(
   const byCopy = [...groupBy(uses, ({ option }) => option.copy?.kind)].map(([kind, some]) => {
     const members = some.flatMap((use) => use.members);
     const [who, last] = [formatMembers(cluster, members, 2), some.map(({ option }) => option).reduce(later)];
-    return kind ? `${copyNames[kind]} of ${who}: ${describeOption(last)}.` : `No copy is left of ${who}.`;
+    return kind ? `${copyNames[kind]} of ${who}: ${describeRecoveryOption(last)}.` : `No copy is left of ${who}.`;
   });
   const manual = procedures.flatMap(({ failure, option }) => (isSame(failure) && option ? option : []));
-  const time = manual.length > 0 ? `: ${describeOption(manual.reduce(later))}` : '';
+  const time = manual.length > 0 ? `: ${describeRecoveryOption(manual.reduce(later))}` : '';
   const ways = [...(result.recovery ? [`Manual steps${time}.`] : []), ...byCopy];
   const listed = new Set(uses.flatMap(({ members }) => members.map((member) => serviceOfMember(cluster, member))));
   const needsRepair = ways.length === 0 || needingRepair(result).some((service) => !listed.has(service));
@@ -118,13 +118,13 @@ export function recoveryAfter(
   return { text: paragraph(...ways, needsRepair && repair), rank: rankOf(last, 'downtime'), needsRepair };
 }
 
-function formatCase({ fault, continuingSite, hasOtherOutcome }: FailureCase): string {
+export function formatFailureCase({ fault, continuingSite, hasOtherOutcome }: FailureCase): string {
   return `${formatFault(fault)}${hasOtherOutcome ? ` (if ${continuingSite ?? ''} keeps quorum)` : ''}`;
 }
 
 export function recoverySections(cluster: Cluster, { cases, planned }: ReportedRecovery): readonly ReportSection[] {
   const stepRows = [...groupBy(planned, ({ steps }) => steps.join('\n')).values()].map((alike) => {
-    const names = distinct(alike.map(({ failure }) => formatCase(failure))).map((name) => ({ name }));
+    const names = distinct(alike.map(({ failure }) => formatFailureCase(failure))).map((name) => ({ name }));
     const steps = alike[0].steps.map((title) => `${title}.`);
     return [capitalised(namesOrCount(names, 'element')), steps.join(' ')];
   });

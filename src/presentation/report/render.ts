@@ -228,11 +228,11 @@ function stepLines(step: Instruction, number: number, level: number): readonly s
 }
 
 function sectionLines(section: ReportSection, level: number): readonly string[] {
-  const { title, lead, tables, note, list, steps = [], firstStep = 1, sections = [] } = section;
+  const { title, lead, tables, diagramTable, note, list, steps = [], firstStep = 1, sections = [] } = section;
   const links = pagesOf(steps).map((page) => `[${page.title}](${page.url})`);
   const body = [
     ...(lead ? [plain(lead), ''] : []),
-    ...tablesOf(tables).flatMap(tableLines),
+    ...tablesOf([...tables, ...present(diagramTable)]).flatMap(tableLines),
     ...(note ? [plain(note), ''] : []),
     ...(list.length > 0 ? [...list.map((text) => `- ${plain(text)}`), ''] : []),
     ...steps.flatMap((step, index) => stepLines(step, firstStep + index, level + 1)),

@@ -66,6 +66,10 @@ export function describeNotCovered(
   const points = singlePointsAmong(cluster, results).filter((one) => !targets || one.fault.kind === 'network');
   const lasting = points.filter((one) => recoveryAfter(cluster, one, recovery).needsRepair);
   const untested = results.filter(isUntested);
+  const named = [...lasting, ...untested].map(({ fault }) => fault);
+  const uncabled = (targets?.notCounted ?? []).filter(
+    ({ kind, name }) => kind === 'network' && !named.some((fault) => fault.kind === kind && fault.name === name),
+  );
   const exempt = exemptServices(cluster);
   const withoutCopy = dataOwnersOf(cluster).filter((owner) =>
     copiesOf(cluster, owner).every(({ kind }) => kind !== 'backup'),
@@ -80,6 +84,7 @@ export function describeNotCovered(
     late.length > 0 &&
       `${percent}% of growth, after which the restores are too late for ${formatMembers(cluster, late, maxOnFirstPage)}.`,
     lasting.length > 0 && `The loss of ${formatFaults(lasting)}, which stops services until a repair.`,
+    uncabled.length > 0 && `A failure in the cabling of ${namesOrCount(uncabled, 'network', maxOnFirstPage)}.`,
     nodesByLocation(cluster, 'site').length === 0 && 'The loss of the building.',
     survivesPairs ? 'Two failures at once, unless both are nodes.' : 'Two failures at once, such as two nodes.',
     results.some(({ fault }) => fault.kind === 'link') &&

@@ -9,9 +9,10 @@ import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { formatRounded } from '../../model/duration';
 import { groupBy } from '../../util/arrays';
-import { capitalised, formatCount, formatList, pluralOf } from '../../util/text';
+import { capitalised, formatCount, formatList, paragraph, pluralOf } from '../../util/text';
 import { isFaultAssumed, markAssumed } from '../report/assumed';
-import { reportSection, type ReportSection, type ReportTable } from '../report/document';
+import { maxNames, reportSection, type ReportSection, type ReportTable } from '../report/document';
+import { formatMembers } from '../report/members';
 import { recoveryAfter, type ReportedRecovery } from '../report/recovery';
 import { formatFault } from '../verdict';
 import { describeStillDown } from './single-faults';
@@ -54,7 +55,7 @@ interface FailureRow {
 
 function failureTable(rows: readonly FailureRow[]): ReportTable {
   return {
-    head: ['Failure', 'What happens', 'What brings it back'],
+    head: ['Failure', 'What happens if nobody acts', 'What brings it back'],
     numbers: [],
     rows: rows.map(({ name, outcome, recoveryText }) => [name, outcome, recoveryText]),
     details: rows.map(({ remark, why }) => [remark, why]),
@@ -84,6 +85,13 @@ function failureRows(
     );
     const { fault } = worst;
     const several = `${alike.length === total ? 'any one' : 'one'} of ${formatCount(alike.length, fault.kind, pluralOf(fault.kind))}`;
+    const isNamed = points.has(fault) && alike.length > 1 && alike.length < total && alike.length <= maxNames;
+    const names =
+      isNamed &&
+      formatList(
+        alike.map((result) => result.fault.name),
+        'or',
+      );
     const isAssumed = alike.every((one) => isFaultAssumed(cluster, one.fault));
     const isAffected = allDown(worst).length + worst.interrupted.length > 0;
     const cause = isUntested(worst) ? 'see Assumptions' : isAffected ? describeCause(worst, failures) : '';
@@ -98,7 +106,7 @@ function failureRows(
       )}`;
     return {
       name: markAssumed(capitalised(alike.length > 1 ? several : formatFault(fault)), isAssumed),
-      remark: [remarkOf(worst), differs && `longest: ${fault.name}`, wider].filter(Boolean).join('; '),
+      remark: [names, remarkOf(worst), differs && `longest: ${fault.name}`, wider].filter(Boolean).join('; '),
       outcome,
       why: [cause, describeStillDown(worst)].filter(Boolean).join('; '),
       recoveryText,
@@ -148,30 +156,39 @@ function pairRows({ pairs }: ReportedFailures): readonly FailureRow[] {
   ];
 }
 
-function describeWorkloads({ workloads }: Cluster): string {
-  return workloads.all.length > 0 ? 'The time of a VM includes the start of its workloads.' : '';
+/** Says from which state the failures start, and what their times include. */
+function describeBasis(cluster: Cluster, { isBalanced, delayedMachines }: ReportedFailures): string {
+  const paused = cluster.nodes.all.filter(({ values }) => values.state === 'paused').map(({ name }) => name);
+  const [node, them] = delayedMachines.length === 1 ? ['its node', 'it'] : ['their nodes', 'them'];
+  const [is, takes, it] = paused.length === 1 ? ['is', 'takes', 'it is'] : ['are', 'take', 'they are'];
+  return paragraph(
+    isBalanced && 'Each failure was simulated before and after the load balancer has moved virtual machines.',
+    delayedMachines.length > 0 &&
+      `${formatMembers(cluster, delayedMachines)} cannot start at once on ${node} in the design; the cluster starts ${them} later.`,
+    paused.length > 0 && `${formatList(paused)} ${is} paused and ${takes} no virtual machines until ${it} resumed.`,
+    cluster.workloads.all.length > 0 && 'The time of a VM includes the start of its workloads.',
+  );
 }
 
-/** Returns the first table of the report for a design without targets. A storage stands for its disks. */
+function failureParts(
+  cluster: Cluster,
+  failures: ReportedFailures,
+  rows: readonly FailureRow[],
+): Partial<ReportSection> {
+  return {
+    tables: [failureTable([...rows, ...driveRows(failures), ...pairRows(failures)])],
+    note: describeBasis(cluster, failures),
+  };
+}
+
+/** Returns the failures of a design without targets, for the first page. A storage stands for its disks. */
 export function failureTimesSection(design: Design, failures: ReportedFailures, recovery: ReportedRecovery) {
   const rows = failureRows(design, failures, recovery, maxOwnRows.firstPage).filter(({ isPart }) => !isPart);
-  return reportSection('How soon everything is back', {
-    tables: [failureTable(rows.map((row) => ({ ...row, why: '' })))],
-    note: describeWorkloads(design.cluster),
-  });
+  return reportSection('How soon everything is back', failureParts(design.cluster, failures, rows));
 }
 
+/** Returns the failures of a design whose first page has its targets. */
 export function failuresSection(design: Design, failures: ReportedFailures, recovery: ReportedRecovery): ReportSection {
-  const starts = failures.isBalanced ? ' and from the one that the load balancer settles on' : '';
-  return reportSection('What each failure does', {
-    lead: `Each failure was simulated from today’s placement${starts}. The second column says what happens if nobody acts.`,
-    tables: [
-      failureTable([
-        ...failureRows(design, failures, recovery, maxOwnRows.chapter),
-        ...driveRows(failures),
-        ...pairRows(failures),
-      ]),
-    ],
-    note: describeWorkloads(design.cluster),
-  });
+  const rows = failureRows(design, failures, recovery, maxOwnRows.chapter);
+  return reportSection('What each failure does', failureParts(design.cluster, failures, rows));
 }

@@ -181,6 +181,6 @@ law('page, warnings and report give one answer', 3, (text) => {
   );
   if (new Set(figures).size > 8) return;
   const cells = cover?.sections[0]?.tables[0]?.rows.flat() ?? [];
-  for (const { downtime } of rows.filter((row) => !/^(?:none|up to)/.test(row.downtime.text)))
+  for (const { downtime } of rows.filter((row) => !/^(?:none|up to|off by design)/.test(row.downtime.text)))
     expect(cells.map((cell) => cell.split(', ')[0])).toContain(downtime.text);
 });

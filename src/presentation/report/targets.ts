@@ -1,22 +1,20 @@
-/** The targets in the report of a design: how soon everything is back, and the chapter *Requirements*. */
+/** The targets in the report of a design: how soon everything is back, and why a target is not met. */
 import { rankOf, worstStatus, type RecoveryMethod, type TargetStatus } from '../../analysis/recovery/option';
 import type { FigureName } from '../../analysis/targets/misses';
 import type { TargetResult, TargetsVerdict, UnjudgedResult } from '../../analysis/targets/targets';
 import { formatFigure, formatHolderCount, targetOf } from '../../analysis/targets/wording';
-import { dependencyText } from '../../interchange/export/values';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
-import type { Tier } from '../../model/elements';
 import type { FaultKind } from '../../model/kinds';
 import { isAssumed } from '../../model/stated';
-import { scopes, targetAttribute, tierOf, type Scope } from '../../model/tiers';
+import { targetAttribute, type Scope } from '../../model/tiers';
 import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, formatList, paragraph, withArticle } from '../../util/text';
 import { targetsView } from '../targets/table';
 import { formatSum, missedCases } from '../targets/text';
 import { statusWith } from '../targets/verdict';
 import { markAssumed } from './assumed';
-import { elementTable, reportSection, type ReportSection, type ReportTable } from './document';
+import { reportSection, type ReportSection, type ReportTable } from './document';
 import { formatMembers } from './members';
 
 type Result = UnjudgedResult & Partial<Pick<TargetResult, 'tier' | 'status'>>;
@@ -45,14 +43,16 @@ function cellOf(row: Results, scope: Scope, figure: FigureName): Cell {
   const { tier } = largest;
   const worst = largest[figure];
   const { ms } = worst.option[figure];
-  const [text, target_ms] = [formatFigure(largest, figure), targetOf(largest, figure)];
+  const text = formatFigure(largest, figure);
+  const target_ms = targetOf(largest, figure);
   const isDowntime = figure === 'downtime';
   if (tier && target_ms === Infinity && worst.status === 'met') return ['off by design', ''];
   const how = isDowntime && ms < Infinity && methodNames[worst.option.method];
+  const withMethod = how ? `${text}, ${how}` : text;
   const attribute = tier && targetAttribute(tier, scope, isDowntime ? 'rto' : 'rpo');
   const target = target_ms === 0 ? 'none' : formatDuration(target_ms);
   return [
-    isDowntime && ms === 0 && worst.status === 'met' ? 'no outage' : how ? `${text}, ${how}` : text,
+    isDowntime && ms === 0 && worst.status === 'met' ? 'no outage' : withMethod,
     attribute && target_ms < Infinity ? markAssumed(`target ${target}`, isAssumed(tier, attribute)) : '',
     tier && worst.status !== 'met' ? worst.status : undefined,
   ];
@@ -70,10 +70,18 @@ function formatKinds(kinds: readonly FaultKind[]): string {
   );
 }
 
+/** Leaves out what is off by design (an endless RTO) and meets its targets, unless nothing else has a tier. */
+function listedResults({ results }: TargetsVerdict): readonly TargetResult[] {
+  const listed = new Set(
+    results.filter(({ status, targets }) => status !== 'met' || targets.rto_ms < Infinity).map(({ holder }) => holder),
+  );
+  return listed.size > 0 ? results.filter(({ holder }) => listed.has(holder)) : results;
+}
+
 /** Groups the applications and services by the first of `keys` that gives at most `maxRows` rows, or else by the last. */
 function groupResults(found: TargetsVerdict, keys: readonly ((own: Results) => unknown)[]) {
   const byHolder = [
-    ...groupBy<Result, unknown>([...found.results, ...found.notJudged], ({ holder }) => holder).values(),
+    ...groupBy<Result, unknown>([...listedResults(found), ...found.notJudged], ({ holder }) => holder).values(),
   ];
   const groupings = keys.map((keyOf) => [
     ...groupBy(byHolder, (own) =>
@@ -86,7 +94,7 @@ function groupResults(found: TargetsVerdict, keys: readonly ((own: Results) => u
     row.reduce((most, { downtime }) => Math.max(most, rankOf(downtime.option, 'downtime')), 0);
   return groups
     .map(([first, ...others]): Results => [...first, ...others.flat()])
-    .sort((one, other) => rtoOf(one) - rtoOf(other) || timeOf(one) - timeOf(other));
+    .sort((left, right) => rtoOf(left) - rtoOf(right) || timeOf(left) - timeOf(right));
 }
 
 const methodsOf = (own: Results) => own.map(({ downtime }) => methodNames[downtime.option.method]);
@@ -167,7 +175,7 @@ export function recoveryTimesSection(
   });
 }
 
-function missedSection(cluster: Cluster, found: TargetsVerdict): ReportSection {
+export function missedTargetsSection(cluster: Cluster, found: TargetsVerdict): ReportSection {
   const missed = targetsView(cluster, found).sections.flatMap((section) => missedCases(section.rows));
   return reportSection('Targets that are not met', {
     list: missed.map(
@@ -175,29 +183,4 @@ function missedSection(cluster: Cluster, found: TargetsVerdict): ReportSection {
         `${miss.title}${miss.parts.length > 0 ? ` (${formatSum(miss)})` : ''}${miss.text ? `: ${miss.text}` : '.'}`,
     ),
   });
-}
-
-function tierCells(tier: Tier): readonly string[] {
-  const attributes = scopes.flatMap((scope) => [
-    targetAttribute(tier, scope, 'rto'),
-    targetAttribute(tier, scope, 'rpo'),
-  ]);
-  return attributes.map((name) => markAssumed(formatDuration(tier.values[name] ?? 0), isAssumed(tier, name)));
-}
-
-export function requirementSections(cluster: Cluster, found: TargetsVerdict | undefined): readonly ReportSection[] {
-  const applications = elementTable(['Application', 'Needs', 'Tier'], [], cluster.applications.all, (application) => [
-    application.values.needs && dependencyText(application.values.needs),
-    tierOf(cluster, application)?.name,
-  ]);
-  const head = ['Tier', 'RTO', 'RPO', 'RTO in a disaster', 'RPO in a disaster'];
-  const tiers = reportSection('Tiers', {
-    lead: 'The RTO is the longest downtime, and the RPO the longest period whose data may be lost. A disaster is the loss of a disk, storage, server with files, rack, site, or the link between sites.',
-    tables: [elementTable(head, [], cluster.tiers.all, tierCells)],
-  });
-  return [
-    ...(cluster.tiers.all.length > 0 ? [tiers] : []),
-    reportSection('Applications', { tables: [applications] }),
-    ...(found ? [missedSection(cluster, found)] : []),
-  ];
 }
