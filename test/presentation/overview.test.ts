@@ -27,16 +27,17 @@ describe('a single point of failure in the side bar', () => {
 });
 
 describe('an assumption that a green verdict relies on', () => {
-  const sketch = `cluster C { version = "2022"  quorum { witness = "cloud" } }
+  const sketch = `cluster C { version = "2022"  quorum { witness = "cloud" }  domain_controllers = [AD1, AD2] }
 node A { memory = 64GB }
 node B { memory = 64GB }
-server NAS
+server AD1
+server AD2
 group V { owner = A  virtual_machine V { memory = 8GB  vhd "\\\\FS\\VMs\\v.vhdx" } }
 `;
   it.each([
     ['without tiers', sketch, ['tolerance']],
-    ['with tiers', `${sketch.replace('owner', 'tier = T  owner')}tier T { rto = 1h }`, ['targets']],
-    ['after an amber verdict', sketch.replace('quorum', 'domain_controllers = []  quorum'), ['singlePoints']],
+    ['with tiers', `${sketch}tier T { rto = 1h }\ngroup S { owner = A  tier = T  generic_service Print }`, ['targets']],
+    ['after an amber verdict', sketch.replace('[AD1, AD2]', '[]'), ['singlePoints']],
     ['not below a red verdict', sketch.replace('B { memory = 64GB', 'B { memory = 4GB'), []],
   ])('is in the side bar once: %s', (_, text, keys) => {
     const { sideBar } = runToEnd(simulateSingleFaults(designOf(text)));
