@@ -14,14 +14,6 @@ function designsIn(page: string): readonly string[] {
   return [...text.matchAll(/^```hacluster\n([^]*?)^```/gm)].map(([, design = '']) => design);
 }
 
-describe('the design of the README', () => {
-  it('has only the finding that the page names', async () => {
-    const [design = ''] = designsIn('README.md');
-    const { stdout } = await run(['check', put(folder, 'hv.hacluster', design)]);
-    expect(stdout).toMatch(/^[^\n]*\[design\/single-point-of-failure\]\n {2}.*\n1 info in/);
-  });
-});
-
 describe('the design of docs/first-design.md', () => {
   const design = newDesignText(defaultAnswers);
 

@@ -2,7 +2,7 @@
  * Runs every `$ hacluster` sample of the manual, and compares what it prints in a terminal that is wide enough for
  * every line. `…` in a sample stands for any text.
  */
-import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { changedFile, clusters } from '../cli/commands/real-cluster';
@@ -20,7 +20,6 @@ function blockOn(page: string, language: string): string {
 
 /** The files that samples do not create themselves, as the manual describes them. */
 const files = {
-  'hv.hacluster': blockOn('README.md', 'hacluster'),
   'tight.hacluster': read('examples', 'small-business.hacluster').replace(/\brto *= 15m/, 'rto = 6m'),
   'smaller.hacluster': read('examples', 'three-node-lab.hacluster').replaceAll('= 64GB', '= 32GB'),
   'vms.csv': blockOn('docs/import.md', 'csv'),
@@ -30,22 +29,50 @@ const files = {
   'collected.json': JSON.stringify(collected({ Resources: machineResources('SQL', { PossibleOwners: ['HV01'] }) })),
 };
 
+/** The pages that a reader follows from top to bottom, with the file to which each `hacluster` block is added. */
+const tutorials: Readonly<Record<string, string>> = {
+  'README.md': 'hv.hacluster',
+  'docs/writing.md': 'office.hacluster',
+  'docs/luns.md': 'luns.hacluster',
+};
+
 interface Command {
   readonly line: string;
   readonly output: string;
 }
 
-/** The blocks of samples, each with its commands. A command can read what the one before it has written. */
+interface Addition {
+  readonly file: string;
+  readonly text: string;
+}
+
+/** A title, and steps that share a folder. */
+type Sample = readonly [string, readonly (Command | Addition)[]];
+
+function commandsIn(block: string): readonly Command[] {
+  const commands = [...block.matchAll(/^\$ hacluster (.*)\n((?:(?!\$ ).*\n)*)/gm)];
+  return commands.map(([, line = '', output = '']) => ({ line, output }));
+}
+
+/** A tutorial is one sample. On other pages, each block of commands is a sample. */
+function samplesOn(page: string): readonly Sample[] {
+  const blocks = [...read(page).matchAll(/^```(\w*)\n([^]*?)^```/gm)];
+  const file = tutorials[page];
+  if (file !== undefined) {
+    const steps = blocks.flatMap<Command | Addition>(([, language, text = '']) =>
+      language === 'hacluster' ? { file, text } : commandsIn(text),
+    );
+    return [[page, steps]];
+  }
+  return blocks
+    .map(([, , text = '']) => commandsIn(text))
+    .filter((commands) => commands.length > 0)
+    .map((commands) => [`${page}: ${commands[0]?.line ?? ''}`, commands]);
+}
+
 const samples = ['README.md', ...readdirSync(path.join(root, 'docs')).map((page) => `docs/${page}`)]
   .filter((page) => page.endsWith('.md'))
-  .flatMap((page) =>
-    [...read(page).matchAll(/^```\w*\n(\$ hacluster [^]*?)^```/gm)].map(([, block = '']) => {
-      const commands = [...block.matchAll(/^\$ hacluster (.*)\n((?:(?!\$ ).*\n)*)/gm)].map(
-        ([, line = '', output = '']): Command => ({ line, output }),
-      );
-      return [`${page}: ${commands[0]?.line ?? ''}`, commands] as const;
-    }),
-  );
+  .flatMap(samplesOn);
 
 function argumentsOf(line: string, folder: string): readonly string[] {
   return [...line.matchAll(/"([^"]*)"|(\S+)/g)]
@@ -63,10 +90,15 @@ describe('the samples of the manual', () => {
     expect(samples.length).toBeGreaterThan(10);
   });
 
-  it.each(samples)('%s', async (_, commands) => {
+  it.each(samples)('%s', async (_, steps) => {
     const folder = mkdtempSync(path.join(scratch, 'sample-'));
     for (const [name, content] of Object.entries(files)) put(folder, name, content);
-    for (const { line, output } of commands) {
+    for (const step of steps) {
+      if ('file' in step) {
+        appendFileSync(path.join(folder, step.file), step.text);
+        continue;
+      }
+      const { line, output } = step;
       const { status, stdout, stderr } = await runInTerminal(argumentsOf(line, folder), 2000);
       expect(status, stderr).toBeLessThan(2);
       const printed = (stdout || stderr).replaceAll(folder + path.sep, '');
