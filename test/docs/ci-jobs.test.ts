@@ -1,4 +1,4 @@
-/** Runs the loop over `targets` of each CI job in the manual. A design stands for the exit status that it contains. */
+/** Runs the loop over `targets` of the CI job in the manual. A design stands for the exit status that it contains. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -13,11 +13,11 @@ it.skipIf(process.platform === 'win32').each([
   ['met and without tiers', [0, 2], 0],
   ['without tiers and missed', [2, 1], 1],
   ['missed and met', [1, 0], 1],
-])('the CI jobs judge designs that are %s', (_, statuses, expected) => {
+])('the CI job judges designs that are %s', (_, statuses, expected) => {
   const designs = path.join(folder, 'designs');
   mkdirSync(designs, { recursive: true });
   for (const [index, status] of statuses.entries()) put(designs, `${index}.hacluster`, `${status}`);
   const statusOf = (loop: string): number | null =>
     spawnSync('sh', ['-ec', `hacluster() { return "$(cat "$2")"; }; ${loop}`], { cwd: folder }).status;
-  expect(loops.map(statusOf)).toEqual([expected, expected]);
+  expect(loops.map(statusOf)).toEqual([expected]);
 });
