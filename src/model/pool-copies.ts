@@ -4,7 +4,7 @@ import { formatList } from '../util/text';
 import type { Cluster } from './cluster';
 import type { ClusterNode, Storage } from './elements';
 import { reaches } from './owners';
-import { isPool, volumeSurvives, type PoolServers, type Resiliency } from './pools';
+import { isNested, isPool, volumeSurvives, type PoolServers, type Resiliency } from './pools';
 
 /** How many copies of the same data a node can lack: one for each failed drive, or `allCopies`. */
 export type LackingCopies = (server: ClusterNode) => number;
@@ -33,8 +33,7 @@ export function lackingAtStart(cluster: Cluster): LackingCopies {
 
 /** Checks whether each node protects its own copy against one failed drive: with nested resiliency, or as the only node. */
 function isResilientWithinNodes(resiliency: Resiliency, { servers }: PoolServers): boolean {
-  const isNested = resiliency === 'nested_two_way_mirror' || resiliency === 'mirror_accelerated_parity';
-  return servers.length === 1 || (servers.length === 2 && isNested);
+  return servers.length === 1 || isNested(resiliency, { servers });
 }
 
 /** Checks whether all data of a volume is available. */

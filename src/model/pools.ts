@@ -119,6 +119,11 @@ export function isInTwoRacks({ servers }: Pick<PoolServers, 'servers'>): boolean
   return serversByRack(servers).length === 2;
 }
 
+/** Checks whether a volume has nested resiliency, which allows only two servers. */
+export function isNested(resiliency: Resiliency, { servers }: Pick<PoolServers, 'servers'>): boolean {
+  return servers.length === 2 && (resiliency === 'nested_two_way_mirror' || resiliency === 'mirror_accelerated_parity');
+}
+
 /** Returns the resiliency that a volume has if the design names none. */
 export function defaultResiliency({ servers, racks }: PoolServers): Resiliency {
   if (racks) return racks.every((rack) => rack.length > 1) ? 'four_copies' : 'two_way_mirror';

@@ -41,7 +41,7 @@ export function describeUnprotected(services: readonly Service[], machineNoun?: 
 }
 
 /** Says how much more memory running virtual machines without a `memory_demand` can take than a verdict counts. */
-function describeDynamicMemory(cluster: Cluster): readonly string[] {
+export function describeDynamicMemory(cluster: Cluster): readonly string[] {
   const extraOf = ({ values: { memory = 0, maximum_memory = 0, memory_demand } }: VirtualMachine): number =>
     memory_demand === undefined ? maximum_memory - memory : 0;
   const growing = initiallyRunningMachines(cluster).filter((machine) => extraOf(machine) > 0);

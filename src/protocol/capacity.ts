@@ -144,7 +144,6 @@ export interface AlternativeRow {
   /** Empty unless a pool states its drives. */
   readonly drives: string;
   readonly licensed: string;
-  readonly limit: string;
 }
 
 /** The alternatives that have been found so far. */
@@ -153,6 +152,8 @@ export interface CapacityAlternatives {
   /** Beside the title: their order, or how far the search is. */
   readonly remark: string;
   readonly rows: readonly AlternativeRow[];
+  /** Below the table; empty if there is none. */
+  readonly note: string;
   readonly assumptions: readonly Assumption[];
 }
 

@@ -5,7 +5,7 @@ import { wordsOf } from '../checks/support';
 import { runOf } from '../simulation/support';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sizeCluster } from '../../src/analysis/capacity/sizing';
+import { explainSizing, sizeCluster } from '../../src/analysis/capacity/sizing';
 import { possibleFaults } from '../../src/analysis/failures/faults';
 import { downReasonTexts } from '../../src/analysis/failures/reasons';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
@@ -92,7 +92,7 @@ describe('verdicts about a TPM or a device', () => {
     ],
     ['finds no number for a local TPM', withGpus([desktop]), undefined],
   ])('capacity %s', (_, design, count) => {
-    expect(runToEnd(sizeCluster(clusterOf(design))).needed.count).toBe(count);
+    expect(runToEnd(explainSizing(clusterOf(design), { makesEqual: true })).needed.count).toBe(count);
   });
 
   it('capacity says which devices it counts on', () => {

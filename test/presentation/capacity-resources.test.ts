@@ -12,8 +12,8 @@ node A { memory = 64GB  cores = 8 }
 node B { memory = 64GB  cores = 8 }
 ${blocks}`);
   const sizing = runToEnd(explainSizing(cluster));
-  const { needed, remarks } = sizing;
-  const notes = [...remarksOf(needed, remarks), ...nodeAssumptions(cluster, needed).map(({ text }) => text)];
+  const { needed } = sizing;
+  const notes = [...remarksOf(sizing), ...nodeAssumptions(cluster, needed).map(({ text }) => text)];
   return { ...sizingVerdict(cluster, sizing), notes, brief: runToEnd(capacitySummary(cluster)).title };
 }
 
@@ -35,30 +35,30 @@ ${machine('Y', String.raw`vhd "C:\ClusterStorage\E\y.vhdx" { size = 99GB }`)}`;
     [
       'a full volume',
       volume('100GB') + sized,
-      /and 163 GB of storage$/,
+      /needs 163 GB of storage$/,
       'pending',
-      ['To have space for the growth, enlarge D to 163 GB.'],
+      ['To have space for the growth, D needs 163 GB.'],
     ],
-    ['that advice, followed', volume('163GB') + sized, /and 163 GB of storage$/, 'online', []],
+    ['that advice, followed', volume('163GB') + sized, /needs 163 GB of storage$/, 'online', []],
     [
       'a larger volume',
       volume('1TB') + sized,
-      /and 163 GB/,
+      /needs 163 GB/,
       'online',
       ['As the volumes are declared, they take 1 TB.'],
     ],
-    ['two volumes, each of whole GB', volume('163GB') + sized + second, /and 326 GB of storage$/, 'online', []],
-    ['files without sizes', volume('100GB') + unsized, /8 cores$/, 'online', partly],
-    ['some files without sizes', volume('165GB') + sized + unsized, /and at least 165 GB/, 'online', partly],
-    ['a VM without disks', volume('163GB') + sized + machine('W', ''), /and at least 163 GB/, 'online', partly],
+    ['two volumes, each of whole GB', volume('163GB') + sized + second, /needs 326 GB of storage$/, 'online', []],
+    ['files without sizes', volume('100GB') + unsized, /are enough$/, 'online', partly],
+    ['some files without sizes', volume('165GB') + sized + unsized, /needs at least 165 GB/, 'online', partly],
+    ['a VM without disks', volume('163GB') + sized + machine('W', ''), /needs at least 163 GB/, 'online', partly],
     [
       'a pass-through disk',
       passthrough('size = 500GB'),
-      /and 650 GB of storage$/,
+      /needs 650 GB of storage$/,
       'pending',
-      ['To have space for the growth, enlarge P to 650 GB.'],
+      ['To have space for the growth, P needs 650 GB.'],
     ],
-    ['one without a size', passthrough(''), /8 cores$/, 'online', ['No storage is counted for disk P.']],
+    ['one without a size', passthrough(''), /are enough$/, 'online', ['No storage is counted for disk P.']],
   ])('for %s', (_, blocks, title, state, notes) => {
     expect(answerFor(blocks)).toMatchObject({ title: expect.stringMatching(title) as string, state, notes });
   });

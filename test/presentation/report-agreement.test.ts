@@ -32,7 +32,7 @@ describe('the report agrees with itself and with the side bar', () => {
     [
       'nodes that are only enough as placed',
       smallDesign(3, wellPlaced),
-      /The design has 3 nodes\. To survive[^#]*\| Node \| 4 \|[^]*as the roles are placed now, .* but you need 4 if /,
+      /not enough if the cluster places [^#]*\| Node \| 3 \| 96 GB[^]*as the roles are placed now, .* but you need 4 if /,
     ],
     ['nodes that are enough', smallDesign(2, ['8@H1']), /\| Node \| 2 \|/],
     ['a failed scenario at the top', withScenarios, /## To correct\n\nScenario “Bad” failed\./],

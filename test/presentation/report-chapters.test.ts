@@ -151,8 +151,8 @@ describe('the report of a pool', () => {
 
   it.each([
     ['What this requires', '| License | 2 | 16 cores, Windows Server Datacenter'],
-    ['What this requires', '2 TB usable as two-way mirror (1.8 TB in Windows)'],
-    ['Storage and volumes', '| V | Pool | 1780 GB |'],
+    ['What this requires', 'two-way mirror with 1.8 TB usable in Windows'],
+    ['Storage and volumes', '| V | Pool | 1.8 TB |'],
     ['What each failure does', '| Any one of 2 nodes · longest: N2 | 12 VMs are back'],
     ['What each failure does', '| A drive of Pool · such as in N1 | No outage |'],
     ['Single failures', '| Pull one capacity drive out of node N1. | No outage. |'],

@@ -38,11 +38,7 @@ group G${index} { protected_by = [B]  virtual_machine G${index} { memory = 1GB  
 
 describe('the first page of the report', () => {
   it.each<readonly [string, string, string | RegExp]>([
-    [
-      'the verdict',
-      tieredDesign(),
-      '**C meets its targets.** Today the cluster has 3 nodes, and runs 3 virtual machines.',
-    ],
+    ['the verdict', tieredDesign(), '**C meets its targets.** The design has 3 nodes, and runs 3 virtual machines.'],
     [
       'each time beside its target',
       tieredDesign(),
@@ -85,11 +81,12 @@ describe('the first page of the report', () => {
   it.each<readonly [string, string, string | RegExp]>([
     ['the nodes of the design, although fewer would do', tieredDesign(), '| Node | 3 | 64 GB of memory |'],
     [
-      'more nodes for the growth',
+      'more memory for the growth',
       grown(tieredDesign(), 100),
-      /The design has 3 nodes\. To .* after 100% growth[^]*\| Node \| 4 \|/,
+      /not enough after 100% growth\..* you need 4 nodes[^]*\| Node \| 3 \| 96 GB/,
     ],
-    ['more nodes than the design has', smallDesign(2, ['40@H1', '40@H2']), '| Node | 3 |'],
+    ['more nodes than the design has', smallDesign(1, ['40@H1']), /It has 1 node, and needs 2\.[^]*\| Node \| 2 \|/],
+    ['licenses without a pool', tieredDesign(), '| License | 3 | Windows Server |'],
     ['the repair time', tieredDesign(), '| SAN | 1 | 1.7 TB usable, SAS | Repaired or replaced within 8 h. |'],
     ['the repair time without tiers', tieredDesign(tiered.noTiers), 'Repaired or replaced within 8 h.'],
     ['a volume that is larger than needed', tieredDesign({ disk: 'size = 10TB' }), '| SAN | 1 | 11 TB usable'],
@@ -129,12 +126,12 @@ describe('the first page of the report', () => {
     [
       'processors and whole disks for replicas',
       withReplicas.replaceAll('size = 400GB', '$&  used_size = 1GB').replace('memory = 16GB', '$&  processors = 12'),
-      '6 cores, 1.7 TB for replicas |',
+      '8 cores, 1.7 TB for replicas |',
     ],
     [
       'cores for replicas as for new nodes',
       withReplicas.replaceAll('memory = 16GB', '$&  processors = 4'),
-      'for VMs, 3 cores,',
+      'for VMs, 4 cores,',
     ],
     [
       'the link, the logs and the place of the witness',
@@ -206,12 +203,12 @@ group VM { virtual_machine VM { memory = 50GB  processors = 8  vhd "C:/ClusterSt
   it.each<readonly [string, string, readonly string[]]>([
     ['has the drives that a pool needs', pooled('drives = 4  drive_size = 7152GB  drive_type = nvme'), [
       '| Node | 4 | 64 GB of memory, 5 NVMe drives of 7.68 TB |',
-      '| Pool |  | Storage Spaces Direct, 38 TB usable as three-way mirror (',
+      '| Pool |  | Storage Spaces Direct, three-way mirror with 34.2 TB usable in Windows',
       '| License | 4 | Windows Server Datacenter or Azure Local',
-      'The design has 4 drives in each node; all nodes of a pool need the same number.',
+      'Each node has 4 drives, and needs 5 drives.',
     ]],
-    ['has the fewest drives that are enough', pooled('drives = 14  drive_size = 7152GB'), ['5 SSD drives', 'The design has 14 drives in each node']],
-    ['has larger nodes if no number of today’s is enough', nested, ['but needs the nodes below', '| Node | 2 | 128 GB of memory, 16 cores']],
+    ['has the drives of the design if they are enough', pooled('drives = 14  drive_size = 7152GB'), ['14 SSD drives', 'The 4 nodes of the design are enough after 30% growth.']],
+    ['has larger nodes if no number of today’s is enough', nested, ['and needs 128 GB of memory, 16 cores', '| Node | 2 | 128 GB of memory, 16 cores']],
     ['adds the cache that hard disks need', pooled('drives = 5  drive_size = 7152GB  drive_type = hdd'), [
       '5 HDD drives of 7.68 TB, 2 cache drives (SSD or NVMe) |',
       'The hard disks of Pool need cache drives',

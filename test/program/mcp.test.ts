@@ -113,7 +113,7 @@ describe('a path or an include', () => {
   ];
 
   it.each(['-Jürgen M.HACLUSTER', '../linked/b.hacluster', inRoot('linked/b.hacluster')])('reads %s', async (file) => {
-    for (const answer of await answers(file)) expect(answer).toMatch(/^You need/);
+    for (const answer of await answers(file)) expect(answer).toMatch(/^Your \d nodes/);
   });
 
   it.each([

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import type { AlternativeRow, CapacityAlternatives, CapacityHosts, CapacityValues } from '../../src/protocol/capacity';
 import { Button, LinkButton } from '../shared/controls';
 import { OptionalNumber } from '../shared/SizingFields';
+import { Remark } from './Needed';
 import { maxMemory, type PartProps } from './part';
 
 interface AlternativesProps extends PartProps {
@@ -101,7 +102,6 @@ export function Alternatives(props: AlternativesProps): VNode {
                   {second}
                 </th>
               ))}
-              <th scope="col">Limit</th>
             </tr>
           </thead>
           <tbody>
@@ -121,12 +121,12 @@ export function Alternatives(props: AlternativesProps): VNode {
                     {row[key]}
                   </td>
                 ))}
-                <td>{row.limit}</td>
               </tr>
             ))}
           </tbody>
         </table>
       )}
+      {part?.note && <Remark text={part.note} />}
       <div class="actions">
         <Button primary disabled={!isReady} onClick={() => isReady && act('useNodes')}>
           Use These Nodes

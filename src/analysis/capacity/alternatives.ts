@@ -9,8 +9,10 @@ import { distinct, sumBy } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
 import { servicesOf } from '../failures/services';
 import type { Progress } from '../progress';
+import { findDecidingMachine, type DecidingMachine } from './decisive';
+import { drivesInEachNode } from './drives';
 import { hostsNeeded, lacksMemory, limitingFactorOf, type HostsNeeded } from './hosts-needed';
-import { fewestCores, LowerBounds, newNodesRequest } from './new-nodes';
+import { fewestCores, LowerBounds, newNodesRequest, perCoreOf } from './new-nodes';
 import { NodeCounts } from './node-counts';
 import {
   byFewestCores,
@@ -22,6 +24,7 @@ import {
   purchaseOf,
   type Purchase,
 } from './purchase';
+import { processorSupply } from './resources';
 import { sizingRequest, type SizingChoices } from './sizing';
 import { afterWorstLoss, toleranceOf, withRecoveredKinds, type Tolerance } from './tolerance';
 import { isLoadKnown } from './uncounted';
@@ -121,6 +124,48 @@ function* selectAmong(
   return found.sort(byFewestCores);
 }
 
+/** New nodes of a usual size. */
+export interface UsualNodes extends HostsNeeded {
+  readonly decidedBy?: DecidingMachine;
+}
+
+/** Marks the first answer whose memory one virtual machine decides. */
+function* withDecidingMachine(
+  cluster: Cluster,
+  choices: SizingChoices,
+  answers: readonly HostsNeeded[],
+): Generator<Progress, readonly UsualNodes[], undefined> {
+  for (const answer of answers) {
+    const { memory, cores } = answer.node;
+    const smallerGb = serverMemoryGb.findLast((gb) => gb * sizeUnits.GB < memory);
+    if (smallerGb === undefined || cores === undefined) continue;
+    const { node } = newNodesRequest(cluster, choices, smallerGb * sizeUnits.GB, cores);
+    const decidedBy = yield* findDecidingMachine(cluster, answer, node);
+    if (decidedBy) return answers.map((other) => (other === answer ? { ...answer, decidedBy } : other));
+  }
+  return answers;
+}
+
+/** Checks whether other nodes are better than an answer in nothing. A stricter limit for processors counts as better. */
+export function isNoBetter(other: HostsNeeded, answer: HostsNeeded): boolean {
+  const purchase = purchaseOf(other);
+  const processors = processorSupply(answer.built, { ...answer, perCore: perCoreOf(other) })?.virtual ?? -1;
+  const drawbacks: readonly ((nodes: HostsNeeded) => number)[] = [
+    ({ built }) => built.nodes.all.length * (drivesInEachNode(built) ?? 0),
+    ({ preempts }) => Number(preempts),
+    ({ withoutWitness }) => Number(withoutWitness !== undefined),
+    ({ resiliencyChanges }) => resiliencyChanges.length,
+    ({ givenUp }) => givenUp.length,
+    ({ lostTargets }) => lostTargets.length,
+  ];
+  return (
+    purchase !== undefined &&
+    isAsGood(purchaseOf(answer), purchase) &&
+    processors >= answer.totals.processors &&
+    drawbacks.every((amountIn) => amountIn(answer) <= amountIn(other))
+  );
+}
+
 /**
  * Returns usual sizes of which none beats another in everything, the fewest cores to license first. They only give up a
  * recovery or a target if all sizes do. The size in `choices` does not matter.
@@ -128,7 +173,7 @@ function* selectAmong(
 export function* findAlternatives(
   cluster: Cluster,
   choices: SizingChoices,
-): Generator<AlternativesProgress, readonly HostsNeeded[], undefined> {
+): Generator<AlternativesProgress, readonly UsualNodes[], undefined> {
   if (servicesOf(cluster).length === 0 || !isLoadKnown(cluster)) return [];
   const tolerance = yield* toleranceOf(cluster, sizingRequest(cluster, choices));
   const answers: HostsNeeded[] = [];
@@ -151,5 +196,9 @@ export function* findAlternatives(
   }
 
   const keepingAll = yield* search(tolerance, keepsAll);
-  return keepingAll.length > 0 ? keepingAll : yield* search({ ...tolerance, kept: [] }, () => true);
+  const found = keepingAll.length > 0 ? keepingAll : yield* search({ ...tolerance, kept: [] }, () => true);
+  return yield* mapProgress(withDecidingMachine(cluster, choices, found), () => ({
+    done: found.length,
+    total: maxAlternatives,
+  }));
 }

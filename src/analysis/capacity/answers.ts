@@ -6,10 +6,10 @@ import type { Cluster } from '../../model/cluster';
 import { createDesignReader, readDesign, type Design } from '../../model/design';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { shouldRun } from '../../model/owners';
-import { memoize } from '../../util/memoize';
 import { initiallyRunningMachines, stoppedMachines } from '../failures/services';
 import type { Progress } from '../progress';
 import { findRemarks } from './decisive';
+import { withNodes } from './first-nodes';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { capacityRequest, findCapacity, withNodeMemory, type Capacity, type CapacityRequest } from './more-machines';
 import { newNodesNeeded, proposeNodes } from './new-nodes';
@@ -37,16 +37,6 @@ export interface MoreAnswers {
 export function canProposeNodes(cluster: Cluster): boolean {
   return initiallyRunningMachines(cluster).length > 0 && isLoadKnown(cluster);
 }
-
-const standIns = '\nnode "HV-01" { memory = 512GB }\nnode "HV-02" { memory = 512GB }\n';
-
-/** Returns a design that has nodes. A mere list of virtual machines gets two, which an answer can resize and copy. */
-export const withNodes = memoize((design: Design): Design => {
-  const [first, ...included] = design.documents;
-  if (!first || design.cluster.nodes.all.length > 0) return design;
-  const end = first.positionAt(first.length);
-  return readDesign([first.change({ start: end, end }, standIns), ...included]);
-});
 
 /** Answers which nodes and storage a design needs. If it has no nodes, new ones are proposed. */
 export function* sizeDesign(design: Design, choices: SizingChoices): Generator<Progress, Sizing, undefined> {

@@ -5,18 +5,19 @@ import type { Cluster } from '../../model/cluster';
 import { collectionOf } from '../../model/collection';
 import type { VirtualMachine } from '../../model/elements';
 import { locationKinds } from '../../model/kinds';
-import { bytesPerMb, machineMb, recommendedReserve, runningMb } from '../../model/memory';
+import { bytesPerMb, machineMb, nodeMb, recommendedReserve, runningMb } from '../../model/memory';
 import { domainControllersOf } from '../../model/needs/needs';
 import { isPool, type Resiliency } from '../../model/pools';
 import { ratioFor, usualPerCore } from '../../model/processors';
 import { distinct, present } from '../../util/arrays';
 import { initiallyRunningMachines } from '../failures/services';
 import type { Progress } from '../progress';
+import { withReserve, type NodeSize } from './equal-nodes';
 import { fewerNodes, hostsNeeded, limitingDevices, limitingFactorOf, type HostsNeeded } from './hosts-needed';
 import { findGivenUp, fullRecoveries, type GivenUp } from './location-losses';
 import { NodeCounts } from './node-counts';
 import { resourceShortages } from './resources';
-import { otherKinds } from './tolerance';
+import { afterWorstLoss, otherKinds, withRecoveredKinds } from './tolerance';
 import { uncountedIn } from './uncounted';
 import { withGroupValues, withMachineValues, withPoolVolumeValues, withWitness } from './variants';
 
@@ -95,18 +96,64 @@ function* decisiveMachines(cluster: Cluster, needed: HostsNeeded): ReturnType<Fi
   };
 }
 
-/** Helps only if the memory is enough in all, but is left in pieces that are too small after a failover. */
-function* decisivePriority(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
-  if (needed.shortage?.kind !== 'failure' || needed.shortage.limit.why !== 'memory') return undefined;
-  const groups = distinct(
-    outstandingMachines(cluster).flatMap(({ group }) => present(cluster.groups.get(group))),
-  ).filter(({ values }) => values.priority === 'medium' || values.priority === 'low');
+/** Tries a high priority for the roles of some virtual machines. */
+function* withHighPriority(
+  cluster: Cluster,
+  needed: HostsNeeded,
+  machines: readonly VirtualMachine[],
+): ReturnType<Finder> {
+  const groups = distinct(machines.flatMap(({ group }) => present(cluster.groups.get(group)))).filter(
+    ({ values }) => values.priority === 'medium' || values.priority === 'low',
+  );
   if (groups.length === 0 || !isAtLeast(cluster.version, blocks.group.attributes.priority.since)) return undefined;
   const raised = withGroupValues(cluster, (one) =>
     groups.includes(one) ? { ...one.values, priority: 'high' } : one.values,
   );
   const count = yield* fewerNodes(raised, needed);
   return count === undefined ? undefined : { kind: 'priority', names: groups.map(({ name }) => name), count };
+}
+
+/** Helps only if the memory is enough in all, but is left in pieces that are too small after a failover. */
+function* decisivePriority(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
+  if (needed.shortage?.kind !== 'failure' || needed.shortage.limit.why !== 'memory') return undefined;
+  return yield* withHighPriority(cluster, needed, outstandingMachines(cluster));
+}
+
+/** A large virtual machine for which smaller nodes lack memory, although their sum is enough. */
+export interface DecidingMachine {
+  readonly name: string;
+  /** After growth. */
+  readonly memoryMb: number;
+  /** Memory of the smaller nodes, in bytes. */
+  readonly smallerMemory: number;
+  /** Whether the smaller nodes would do if its role had a high priority. */
+  readonly doesPriorityHelp: boolean;
+}
+
+/** Finds the virtual machine because of which the nodes of an answer cannot have a smaller size. */
+export function* findDecidingMachine(
+  design: Cluster,
+  needed: HostsNeeded,
+  smaller: NodeSize,
+): Generator<Progress, DecidingMachine | undefined, undefined> {
+  const { count, built, withoutWitness } = needed;
+  const cluster = withoutWitness ? withWitness(design) : design;
+  const large = outstandingMachines(built);
+  if (count === undefined || large.length === 0) return undefined;
+  const nodes = new NodeCounts(cluster, { ...needed, node: smaller });
+  const { amount: leftMb } = afterWorstLoss(nodes.build(count), withRecoveredKinds(cluster, needed), nodeMb);
+  if (leftMb < nodes.needsMb) return undefined;
+  const tooLarge = large.find((machine) => machineMb(machine) * bytesPerMb > smaller.memory - smaller.reserve);
+  const limit = tooLarge ? undefined : yield* nodes.limitOf(count);
+  const machine = tooLarge ?? large.find(({ name }) => limit?.why === 'memory' && name === limit.service.name);
+  if (!machine) return undefined;
+  const raised = limit && (yield* withHighPriority(cluster, { ...needed, node: smaller, count: count + 1 }, [machine]));
+  return {
+    name: machine.name,
+    memoryMb: runningMb([machine]),
+    smallerMemory: smaller.memory,
+    doesPriorityHelp: raised !== undefined,
+  };
 }
 
 /** Tries each rule of the role that finds no node. */
@@ -201,7 +248,7 @@ function* decisiveAdministrator(cluster: Cluster, needed: HostsNeeded): ReturnTy
 function* decisiveReserve(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
   const reserve = blocks.node.attributes.memory_reserve.default;
   if (needed.node.reserve <= reserve || limitingFactorOf(needed) !== 'memory') return undefined;
-  const count = yield* fewerNodes(cluster, { ...needed, node: { ...needed.node, reserve } });
+  const count = yield* fewerNodes(cluster, { ...needed, node: withReserve(needed.node, reserve) });
   return count === undefined ? undefined : { kind: 'reserve', reserve, count };
 }
 
@@ -261,7 +308,9 @@ export function* findRemarks(
 
   const reserve = recommendedReserve(node.memory);
   const isReserveLow = chosen.reserve === undefined && node.reserve < reserve && totals.running > 0;
-  const withReserve = isReserveLow ? yield* hostsNeeded(cluster, { ...needed, node: { ...node, reserve } }) : undefined;
+  const withRecommended = isReserveLow
+    ? yield* hostsNeeded(cluster, { ...needed, node: withReserve(node, reserve) })
+    : undefined;
 
   const usual = { ...needed, ratio: ratioFor(node, usualPerCore) };
   const isRatioChosen = (needed.perCore ?? cluster.settings?.values.processor_ratio) !== undefined;
@@ -272,7 +321,7 @@ export function* findRemarks(
     needed.addedDrives.length > 0 ? yield* hostsNeeded(cluster, { ...needed, keepsDrives: true }) : undefined;
   return {
     decisive,
-    recommendedReserve: ifMore(withReserve),
+    recommendedReserve: ifMore(withRecommended),
     usualRatio: ifMore(withRatio),
     todaysDrives: withDrives?.count === undefined ? undefined : withDrives,
   };

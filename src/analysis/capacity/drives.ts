@@ -1,10 +1,12 @@
 /** The drives that the nodes of a pool need. More drives cost less than another node, so they come first. */
+import { realSizeOf } from '../../checks/queries/drive-labels';
 import { sizeUnits } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { collectionOf } from '../../model/collection';
 import type { Storage } from '../../model/elements';
 import { maximumRawTb, minimumDrives, missingSpace, poolSpace, type SizedPool } from '../../model/pool-space';
 import { isPool } from '../../model/pools';
+import { isSameList } from '../../util/arrays';
 import { neededPools } from './resources';
 import type { DemandTotals } from './totals';
 import { storageGaps, uncountedIn } from './uncounted';
@@ -14,6 +16,15 @@ const maxDrivesInNode = 24;
 
 function withDrives(storage: Storage, drives: number): Storage {
   return { ...storage, values: { ...storage.values, drives } };
+}
+
+/** A `drive_size` that was copied from a label is a tenth too large. Counting with it would order too few drives. */
+export function withRealDriveSizes(cluster: Cluster): Cluster {
+  const storages = cluster.storages.all.map((storage) => {
+    const size = realSizeOf(storage.values.drive_size ?? 0);
+    return size === undefined ? storage : { ...storage, values: { ...storage.values, drive_size: size } };
+  });
+  return isSameList(storages, cluster.storages.all) ? cluster : { ...cluster, storages: collectionOf(storages) };
 }
 
 /** How the number of drives that a pool states may change. */

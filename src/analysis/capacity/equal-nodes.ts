@@ -4,22 +4,30 @@ import { collectionOf } from '../../model/collection';
 import type { ClusterNode, Storage } from '../../model/elements';
 import type { LocationKind } from '../../model/kinds';
 import { locationOfNode, locationsKey } from '../../model/locations';
-import { nodeMb } from '../../model/memory';
+import { bytesPerMb, nodeMb, recommendedReserve, soldMemoryMb } from '../../model/memory';
 import { withRemoteNetworks } from '../../model/networks';
 import { possibleOwners, reaches } from '../../model/owners';
 import { withNodes } from '../../model/paths';
-import { logicalProcessorsOf } from '../../model/processors';
+import { coresOf, logicalProcessorsOf } from '../../model/processors';
 import { availabilityGroupOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
 import { withoutDevices } from '../../model/ties';
 import { groupBy } from '../../util/arrays';
 import { withOwners } from '../placement/with-owners';
 import { withChosenHosts } from './chosen-hosts';
+import { withNewResiliency } from './first-nodes';
 import { locationsWithNodes, unlocatedNodes, type Tolerance } from './tolerance';
 
 /** Returns the node with the most memory for virtual machines. */
 function largestNode(nodes: readonly ClusterNode[]): ClusterNode | undefined {
   return nodes.toSorted((one, other) => nodeMb(other) - nodeMb(one))[0];
+}
+
+/** What changes in nodes that otherwise keep their own sizes. Bytes. */
+export interface OwnSizes {
+  /** A node with less memory gets this much. */
+  readonly minMemory?: number;
+  readonly reserve?: number | undefined;
 }
 
 /** The size of a node. Memory in bytes. */
@@ -31,6 +39,26 @@ export interface NodeSize {
   readonly processors: number | undefined;
   /** Undefined: half as many as `processors`. */
   readonly cores?: number | undefined;
+  /** Set if unequal nodes keep their sizes, and none is removed. The other values are then those of the largest. */
+  readonly own?: OwnSizes | undefined;
+}
+
+export function withReserve(size: NodeSize, reserve: number): NodeSize {
+  return { ...size, reserve, own: size.own && { ...size.own, reserve } };
+}
+
+/** Raises the memory of a node. A reserve that follows the recommendation grows with it. */
+export function withMinMemory(size: NodeSize, memory: number): NodeSize {
+  if (soldMemoryMb(size.memory / bytesPerMb) >= memory / bytesPerMb) return size;
+  const isRecommended = size.reserve === recommendedReserve(size.memory);
+  return { ...size, memory, reserve: isRecommended ? recommendedReserve(memory) : size.reserve };
+}
+
+export function hasEqualNodes({ nodes }: Cluster): boolean {
+  const sizes = nodes.all.map(({ values }) =>
+    [values.memory, values.memory_reserve, logicalProcessorsOf(values), coresOf(values)].join(),
+  );
+  return new Set(sizes).size <= 1;
 }
 
 /** Returns the memory of the largest node of a design, and the highest number of processors in any node. */
@@ -162,7 +190,16 @@ function withLocations(cluster: Cluster, tolerance: Tolerance): Cluster {
   }, cluster);
 }
 
-function resized(node: ClusterNode, id: number, { memory, reserve, processors, cores }: NodeSize): ClusterNode {
+/** A node that states no processors needs those of the others, or else no processors would be counted. */
+function sizeInAnswer({ values }: ClusterNode, size: NodeSize): NodeSize {
+  if (!size.own) return size;
+  const { minMemory = 0, reserve = values.memory_reserve } = size.own;
+  const { processors, cores } = coresOf(values) === undefined ? size : values;
+  return withMinMemory({ memory: values.memory ?? 0, reserve, processors, cores }, minMemory);
+}
+
+function resized(node: ClusterNode, id: number, size: NodeSize): ClusterNode {
+  const { memory, reserve, processors, cores } = sizeInAnswer(node, size);
   return { ...node, id, values: { ...node.values, memory, memory_reserve: reserve, processors, cores, state: 'up' } };
 }
 
@@ -195,7 +232,7 @@ export function equalNodes(design: Cluster, tolerance: Tolerance): EqualNodes {
     const nodes = [...existing.filter((node) => !removed.includes(node)), ...added.map(({ node }) => node)].map(
       (node, index) => resized(node, index + 1, size),
     );
-    return withChosenHosts(withOtherNodes(unplaced, nodes, added));
+    return withNewResiliency(withChosenHosts(withOtherNodes(unplaced, nodes, added)));
   };
   return { minCount: existing.length - removable.length, build };
 }

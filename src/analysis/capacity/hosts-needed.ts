@@ -9,7 +9,8 @@ import { resiliencyChanges, type ResiliencyChange } from '../../model/resiliency
 import { distinct } from '../../util/arrays';
 import type { Progress } from '../progress';
 import { addedDrivesIn, type AddedDrives } from './drives';
-import type { NodeSize } from './equal-nodes';
+import type { NodeSize, OwnSizes } from './equal-nodes';
+import { hasPlaceholderNodes } from './first-nodes';
 import type { CapacityLimit } from './limit';
 import { findGivenUp, lossesToday, type GivenUp } from './location-losses';
 import type { LostTarget } from './lost-targets';
@@ -22,12 +23,16 @@ import { isLoadKnown } from './uncounted';
 import { withWitness } from './variants';
 
 /** The size of the nodes to count, and the requirements that they must meet. */
-export type SizingRequest = Omit<Requirements, 'kinds'> & ToleranceRequest;
+export type SizingRequest = Omit<Requirements, 'kinds'> &
+  ToleranceRequest & {
+    /** Set if no size is chosen, so that the nodes of the design count as they are. */
+    readonly ownSizes?: OwnSizes | undefined;
+  };
 
 export interface HostsNeeded extends Requirements {
   /** The demand after growth. */
   readonly totals: DemandTotals;
-  /** Memory of each node that is left for virtual machines, MB. */
+  /** Memory of the smallest node that is left for virtual machines, MB. */
   readonly usableMb: number;
   /** Undefined if no number is enough. */
   readonly count: number | undefined;
@@ -79,7 +84,7 @@ function* countNodes(cluster: Cluster, requirements: Requirements): Generator<Pr
     shortage,
     preempts,
     addedDrives: addedDrivesIn(built, cluster),
-    resiliencyChanges: resiliencyChanges(cluster, built),
+    resiliencyChanges: hasPlaceholderNodes(cluster) ? [] : resiliencyChanges(cluster, built),
     withoutWitness: undefined,
     givenUp: [],
     lostTargets: count === undefined ? [] : yield* nodes.lostTargets(count),

@@ -11,8 +11,13 @@ import { isAsGood, purchaseFor, purchaseOf } from './purchase';
 import { sharedProcessors, sizingRequest, usualMemory, type ProcessorLoad, type SizingChoices } from './sizing';
 import { demandTotalsOf, withGrownMemory, type DemandTotals } from './totals';
 
-/** Cores of a node. Our own choice: two processors of 8 to 64 cores. */
-const usualCores = [16, 24, 32, 48, 64, 96, 128] as const;
+/** Cores of a node. Our own choice: two processors, each with an even number of cores from 8 to 64. */
+const usualCores = { least: 16, most: 128, step: 4 } as const;
+
+/** Rounds up to a number of cores that servers are sold with. */
+export function soldCores(cores: number): number {
+  return usualCores.step * Math.ceil(cores / usualCores.step);
+}
 
 /** Logical processors for each core of a new node. */
 const threads = 2;
@@ -33,9 +38,10 @@ export function newNodesRequest(
 
 /** Returns the usual numbers of cores that can run the largest virtual machine, the smallest first. */
 function coresToTry({ maxProcessors }: DemandTotals): readonly [number, ...number[]] {
-  const least = Math.ceil(maxProcessors / threads);
-  const [first = 32 * Math.ceil(least / 32), ...others] = usualCores.filter((cores) => cores >= least);
-  return [first, ...others];
+  const { least, most, step } = usualCores;
+  const first = Math.max(least, soldCores(maxProcessors / threads));
+  const further = Math.max(0, most - first) / step;
+  return [first, ...Array.from({ length: further }, (_, index) => first + step * (index + 1))];
 }
 
 /** Returns the fewest usual cores with which the nodes of a cluster run its virtual processors; undefined if none do. */

@@ -3,7 +3,7 @@ import type { Cluster } from '../../model/cluster';
 import { locationKinds, type LocationKind } from '../../model/kinds';
 import { machineMb, nodeMb } from '../../model/memory';
 import { poolsWithReplicas } from '../../model/pool-space';
-import { defaultResiliency, isPool, whyResiliencyUnsupported, type Resiliency } from '../../model/pools';
+import { defaultResiliency, isNested, isPool, whyResiliencyUnsupported, type Resiliency } from '../../model/pools';
 import { coresOf, type ProcessorLimit } from '../../model/processors';
 import { storagesOf } from '../../model/replicas';
 import { memoize } from '../../util/memoize';
@@ -11,8 +11,9 @@ import { servicesOf } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
 import { withOwners } from '../placement/with-owners';
 import type { Progress } from '../progress';
-import { withFewestDrives } from './drives';
+import { withFewestDrives, withRealDriveSizes } from './drives';
 import { equalNodes, nodeSizeOf, type EqualNodes, type NodeSize } from './equal-nodes';
+import { hasPlaceholderNodes, withNewVolumeSizes } from './first-nodes';
 import { createLimitFinder, type CapacityLimit, type LimitFinder } from './limit';
 import type { LocationLoss } from './location-losses';
 import {
@@ -68,6 +69,8 @@ function hasReplicatedPools(cluster: Cluster): boolean {
   return cluster.disks.all.some((disk) => storagesOf(cluster, disk).filter(isPool).length > 1);
 }
 
+const nestingChanges = 'it is nested only on 2 servers, and Windows cannot convert a volume';
+
 /**
  * A volume keeps at least the resiliency that it has today, also if that is the default. Only a pool of one server has
  * none to keep, and it cannot take part in a replication.
@@ -82,6 +85,8 @@ function volumeShortage(today: Cluster, built: Cluster): NodeShortage | undefine
       const resiliency = disk.values.resiliency ?? kept;
       const reason = resiliency && whyResiliencyUnsupported(resiliency, pool);
       if (resiliency && reason) return { kind: 'volume', count, disk: disk.name, resiliency, reason };
+      if (resiliency && kept && !hasPlaceholderNodes(today) && isNested(resiliency, own) !== isNested(resiliency, pool))
+        return { kind: 'volume', count, disk: disk.name, resiliency, reason: nestingChanges };
     }
   }
   return undefined;
@@ -111,8 +116,11 @@ export function hasTodaysSizes(cluster: Cluster, { node, growth }: Requirements)
 /** Checks whether an answer is the nodes that the design has. It gives up nothing then, however the cluster would place the roles. */
 export function isAsToday(cluster: Cluster, count: number, requirements: Requirements): boolean {
   const nodes = cluster.nodes.all;
-  const areEqual = nodes.every(({ values }) => values.memory === requirements.node.memory);
-  return count === nodes.length && areEqual && hasTodaysSizes(cluster, requirements);
+  const { own, memory } = requirements.node;
+  const areUnchanged = own
+    ? own.minMemory === undefined && own.reserve === undefined
+    : nodes.every(({ values }) => values.memory === memory);
+  return count === nodes.length && areUnchanged && hasTodaysSizes(cluster, requirements);
 }
 
 /** Checks whether a request is for the nodes of the design, and more like them. Their reserve is only a setting. */
@@ -152,11 +160,11 @@ class KnownRuns {
   /** Returns all that the runs of equal nodes depend on. Processors only count while a virtual machine lacks some. */
   keyOf(cluster: Cluster, count: number, requirements: Requirements): string {
     const { node, growth, failures, kinds, kept = [] } = requirements;
-    const { memory, reserve, processors = Infinity } = node;
+    const { memory, reserve, own, processors = Infinity } = node;
     const hasEnough = cluster.virtualMachines.all.every(({ values }) => values.processors <= processors);
     for (const loss of kept) if (!this.#losses.has(loss)) this.#losses.set(loss, this.#losses.size);
     const losses = [keepsToday(cluster, count, requirements), ...kept.map((loss) => this.#losses.get(loss))];
-    return JSON.stringify([count, memory, reserve, hasEnough || processors, growth, failures, kinds, losses]);
+    return JSON.stringify([count, memory, reserve, own, hasEnough || processors, growth, failures, kinds, losses]);
   }
 }
 
@@ -199,16 +207,17 @@ export class NodeCounts {
     const removesOwnNodes = count < cluster.nodes.all.length && hasTodaysHardware(cluster, requirements);
     // An added node needs as many drives as the others have.
     const joinsOwnNodes = count > cluster.nodes.all.length && hasTodaysHardware(cluster, requirements);
+    const keepsOwnNodes = requirements.keepsNodes === true || requirements.node.own !== undefined;
     const complete = withFewestDrives(this.withTodaysDrives(count), this.totals, {
       mayAdd: !requirements.keepsDrives && !removesOwnNodes,
-      mayRemove: !requirements.keepsDrives && !requirements.keepsNodes && !joinsOwnNodes,
+      mayRemove: !requirements.keepsDrives && !keepsOwnNodes && !joinsOwnNodes,
     });
     this.#built.set(count, complete);
     return complete;
   }
 
   withTodaysDrives(count: number): Cluster {
-    return this.#grown.build(count, this.requirements.node);
+    return withNewVolumeSizes(withRealDriveSizes(this.#grown.build(count, this.requirements.node)), this.totals);
   }
 
   /**
@@ -226,6 +235,7 @@ export class NodeCounts {
       (count === cluster.nodes.all.length ? forPools : halved).every((kind) => hasEqualHalves(this.build(count), kind));
     return Array.from({ length: largest.nodes.all.length - failures }, (_, at) => failures + 1 + at)
       .filter((count) => !requirements.keepsNodes || count === cluster.nodes.all.length)
+      .filter((count) => !requirements.node.own || count >= cluster.nodes.all.length)
       .filter(hasHalves);
   }
 
@@ -243,7 +253,9 @@ export class NodeCounts {
   calculatedShortage(count: number): NodeShortage | undefined {
     const { needsMb, largest, totals, requirements } = this;
     const left = this.left(count);
-    const haveMb = Math.min(left, count - requirements.failures) * Math.max(0, ...largest.nodes.all.map(nodeMb));
+    const haveMb = requirements.node.own
+      ? afterWorstLoss(this.build(count), requirements, (node) => Math.max(0, nodeMb(node))).amount
+      : Math.min(left, count - requirements.failures) * Math.max(0, ...largest.nodes.all.map(nodeMb));
     if (haveMb < needsMb) return { kind: 'memory', count, left, haveMb, needsMb };
     if (count < this.#grown.minCount) return { kind: 'named', count };
     const [lacking] = resourceShortages(this.build(count), totals, requirements);

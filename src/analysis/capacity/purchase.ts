@@ -1,5 +1,6 @@
 /** What an answer has the user buy, and how two purchases compare. */
 import { coresOf } from '../../model/processors';
+import { sumBy } from '../../util/arrays';
 import type { HostsNeeded } from './hosts-needed';
 
 /** What an alternative takes. Less is better in each. Memory in bytes. */
@@ -21,8 +22,13 @@ export function purchaseFor(nodes: number, memory: number, cores: number): Purch
 }
 
 /** Undefined if no number of nodes is enough. Nodes without a number of cores count with the smallest license. */
-export function purchaseOf({ count, node }: HostsNeeded): Purchase | undefined {
-  return count === undefined ? undefined : purchaseFor(count, node.memory, coresOf(node) ?? 0);
+export function purchaseOf({ count, built }: HostsNeeded): Purchase | undefined {
+  if (count === undefined) return undefined;
+  return {
+    nodes: count,
+    licensedCores: sumBy(built.nodes.all, ({ values }) => licensedCores(coresOf(values) ?? 0)),
+    memory: sumBy(built.nodes.all, ({ values }) => values.memory ?? 0),
+  };
 }
 
 export const criteria = ['licensedCores', 'nodes', 'memory'] as const;

@@ -12,14 +12,15 @@ import type { ApplicationLoss } from '../tolerance/application-losses';
 import { verifyTolerance } from '../tolerance/verify';
 import { findRemarks, noRemarks, type Remarks } from './decisive';
 import { nodeSizeOf, withOneMoreNode } from './equal-nodes';
-import { hostsNeeded, type HostsNeeded, type SizingRequest } from './hosts-needed';
+import type { HostsNeeded, SizingRequest } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { keptTargets } from './lost-targets';
 import { hasTodaysSizes } from './node-counts';
+import { keepsAll } from './purchase';
 import { resourceShortages, type ResourceShortage } from './resources';
-import { afterWorstLoss, nodeFailuresOf, toleranceOf, type Tolerance } from './tolerance';
+import { findNodeOptions, type NodeOptions } from './todays-nodes';
+import { afterWorstLoss, isTested, nodeFailuresOf, toleranceOf, type Tolerance } from './tolerance';
 import { demandTotalsOf } from './totals';
-import { findUpgrade } from './upgrade';
 
 /** The user's choices for the sizing. Memory in bytes, margins in per cent. */
 export interface SizingChoices {
@@ -38,6 +39,8 @@ export interface SizingChoices {
   /** New nodes keep at least the recommended reserve and, unless a limit is stated, run the usual processors on a core. */
   readonly isNew?: boolean | undefined;
   readonly keepsDrives?: boolean | undefined;
+  /** Whether unequal nodes all get the size of the largest. */
+  readonly makesEqual?: boolean | undefined;
 }
 
 /** Completes the choices with what the design states, its largest node, and at least one failure. */
@@ -55,14 +58,25 @@ export function sizingRequest(cluster: Cluster, choices: SizingChoices = {}): Si
   const ratio = planned === undefined ? limit.ratio : ratioFor(node, planned);
   const failures = nodeFailuresOf(cluster, choices);
   const targets = keptTargets(cluster, { failures, kinds });
-  return { node, failures, kinds, growth, freeSpace, ratio, perCore, targets, isNew, keepsDrives: choices.keepsDrives };
+  const isSizeChosen = (choices.memory ?? logicalProcessorsOf(choices)) !== undefined;
+  const ownSizes = isSizeChosen || isNew || choices.makesEqual ? undefined : { reserve: choices.reserve };
+  return {
+    node,
+    ownSizes,
+    failures,
+    kinds,
+    growth,
+    freeSpace,
+    ratio,
+    perCore,
+    targets,
+    isNew,
+    keepsDrives: choices.keepsDrives,
+  };
 }
 
 /** The nodes that are needed, and what the design lacks with its own nodes and without margins. */
-export interface Sizing {
-  readonly needed: HostsNeeded;
-  /** Today's nodes with more memory, if that avoids the further nodes of `needed`. */
-  readonly upgrade: HostsNeeded | undefined;
+export interface Sizing extends NodeOptions {
   /** The loss that the design does not survive. */
   readonly limit: CapacityLimit | undefined;
   readonly shortages: readonly ResourceShortage[];
@@ -109,11 +123,17 @@ export function* sizeCluster(
   const limit = yield* createLimitFinder({ ...tolerance, kept: [] })(cluster);
   const allowed = { ...processorLimitOf(cluster), perCore: request.perCore };
   const shortages = resourceShortages(cluster, demandTotalsOf(cluster), { ...tolerance, ...allowed });
-  const needed = yield* hostsNeeded(cluster, request);
+  const options = yield* findNodeOptions(cluster, request, tolerance);
+  const { needed } = options;
   const countAsPlaced = yield* findCountAsPlaced(cluster, needed, !limit && shortages.length === 0);
   const applicationLosses = yield* findApplicationLosses(cluster, needed.kinds);
-  const upgrade = yield* findUpgrade(cluster, needed, tolerance);
-  return { needed, upgrade, limit, shortages, countAsPlaced, applicationLosses };
+  return { ...options, limit, shortages, countAsPlaced, applicationLosses };
+}
+
+/** Checks whether the nodes of a design need no change at all: as its roles are placed, and as the cluster would place them. */
+export function areNodesEnough({ today, limit, shortages }: Sizing): boolean {
+  if (!today || limit || shortages.length > 0 || !isTested(today.built, today)) return false;
+  return keepsAll(today) && today.addedDrives.length === 0 && !today.withoutWitness && !today.corrections;
 }
 
 export interface ExplainedSizing extends Sizing {

@@ -2,8 +2,8 @@
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { present } from '../../util/arrays';
-import { withNodes } from '../capacity/answers';
 import { findRemarks, type Remarks } from '../capacity/decisive';
+import { withNodes } from '../capacity/first-nodes';
 import type { HostsNeeded } from '../capacity/hosts-needed';
 import { createLimitFinder } from '../capacity/limit';
 import { findLostTargets, type LostTarget, mustKeep, withUnlimitedReplicaServers } from '../capacity/lost-targets';

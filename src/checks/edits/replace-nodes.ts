@@ -24,7 +24,7 @@ import { UnusedValues } from './unused-values';
 
 /** The nodes that a design is to have. */
 interface NodeReplacement {
-  /** A variant of its cluster with equal nodes. A further node has the block of the one that it copies. */
+  /** A variant of its cluster with other nodes. A further node has the block of the one that it copies. */
   readonly target: Cluster;
   readonly tolerates: number;
   /** Undefined: `must_survive` stays. */
@@ -75,14 +75,15 @@ function withoutAttribute(design: Design, elements: readonly BlockAt[], attribut
 const sizeWriters = { memory: writeSize, memory_reserve: writeSize, processors: String, cores: String } as const;
 
 const resizeNodes: Step = (design, { target }) => {
-  const [first] = target.nodes.all;
-  const size = first && { ...first.values, cores: coresOf(first.values) };
+  const sizes = new Map(target.nodes.all.map(({ key, values }) => [key, { ...values, cores: coresOf(values) }]));
   const changes = new Map<BlockAt, WrittenValues>();
   for (const attribute of ['memory', 'memory_reserve', 'processors', 'cores'] as const) {
-    const value = size?.[attribute];
-    if (value === undefined) continue;
-    for (const node of design.cluster.nodes.all.filter(({ values }) => values[attribute] !== value)) {
-      const at = decidingBlock(design, node, attribute);
+    const wanted = distinct([...sizes.values()].map((size) => size[attribute]));
+    const isCommon = wanted.length === 1;
+    for (const node of design.cluster.nodes.all) {
+      const value = isCommon ? wanted[0] : sizes.get(node.key)?.[attribute];
+      if (value === undefined || value === node.values[attribute]) continue;
+      const at = isCommon ? decidingBlock(design, node, attribute) : node;
       changes.set(at, { ...changes.get(at), [attribute]: sizeWriters[attribute](value) });
     }
   }
@@ -99,6 +100,24 @@ const setDrives: Step = ({ cluster }, { target }) => {
   return {
     edits: changed.flatMap(({ pool, drives }) => withValues(pool, { drives })),
     note: `Set ${formatList(changed.map(({ pool, drives }) => `drives of ${pool.name} to ${drives}`))}.`,
+  };
+};
+
+const setVolumes: Step = ({ cluster }, { target }) => {
+  const changed = cluster.disks.all.flatMap((disk) => {
+    const { size, resiliency } = target.disks.get(disk.key)?.values ?? {};
+    const values = {
+      ...(size && size !== disk.values.size && { size: writeSize(size) }),
+      ...(resiliency && resiliency !== disk.values.resiliency && { resiliency }),
+    };
+    return Object.keys(values).length > 0 ? { disk, values } : [];
+  });
+  const settings = changed.flatMap(({ disk, values }) =>
+    Object.entries(values).map(([attribute, value]) => `${attribute} of ${disk.name} to ${value}`),
+  );
+  return {
+    edits: changed.flatMap(({ disk, values }) => withValues(disk, values)),
+    note: `Set ${formatSome(settings)}.`,
   };
 };
 
@@ -234,6 +253,7 @@ export function replaceNodes(original: Design, replacement: NodeReplacement): Re
   const steps = [
     resizeNodes,
     setDrives,
+    setVolumes,
     startNodes,
     ...(replacement.keepsOwners ? [] : [removeOwners]),
     addNodes,

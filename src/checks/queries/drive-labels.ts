@@ -15,3 +15,11 @@ export function sizeBehindLabel(written: string, withWholeTb = false): string | 
   const isLabel = labelsGb.includes(labelGb) || (withWholeTb && labelGb % 1000 === 0);
   return isLabel ? `${sizeOfLabel(labelGb / 1000) / sizeUnits.GB}GB` : undefined;
 }
+
+/** Returns the bytes of a drive whose label was read as a binary size; undefined for a size that no label has. */
+export function realSizeOf(bytes: number): number | undefined {
+  const labelGb = labelsGb.find(
+    (gb) => bytes === gb * sizeUnits.GB || Math.abs(bytes - (gb / 1000) * sizeUnits.TB) < 1,
+  );
+  return labelGb && sizeOfLabel(labelGb / 1000);
+}

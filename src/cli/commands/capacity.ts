@@ -2,14 +2,16 @@
 import { findAlternatives } from '../../analysis/capacity/alternatives';
 import {
   answerMore,
+  answerSizing,
   canProposeNodes,
   sizeDesign,
   verifyAllStarted,
-  withNodes,
   type MoreAnswers,
 } from '../../analysis/capacity/answers';
 import type { Decisive } from '../../analysis/capacity/decisive';
 import { drivesInEachNode } from '../../analysis/capacity/drives';
+import { hasEqualNodes } from '../../analysis/capacity/equal-nodes';
+import { withNodes } from '../../analysis/capacity/first-nodes';
 import {
   hostsNeeded,
   isLimitedByQuorum,
@@ -22,14 +24,19 @@ import { countsByNode, type Capacity } from '../../analysis/capacity/more-machin
 import { perCoreOf } from '../../analysis/capacity/new-nodes';
 import { purchaseOf } from '../../analysis/capacity/purchase';
 import { poolSpaces, processorSupply } from '../../analysis/capacity/resources';
-import { sizingRequest, type ExplainedSizing, type SizingChoices } from '../../analysis/capacity/sizing';
+import {
+  areNodesEnough,
+  sizingRequest,
+  type ExplainedSizing,
+  type SizingChoices,
+} from '../../analysis/capacity/sizing';
 import { isLoadKnown, uncountedIn } from '../../analysis/capacity/uncounted';
-import { useNodes } from '../../analysis/capacity/use-nodes';
 import { possibleFaults } from '../../analysis/failures/faults';
 import { exemptServices } from '../../analysis/failures/services';
 import { untestedAmong } from '../../analysis/failures/untested';
 import type { Progress } from '../../analysis/progress';
 import { capacityQuestions, type QuestionedSizing, remarksBesideQuestions } from '../../analysis/questions/capacity';
+import { writeNodes } from '../../interchange/import/first-nodes';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader, type Design, type DesignReader } from '../../model/design';
 import { bytesPerMb } from '../../model/memory';
@@ -179,6 +186,7 @@ function* report(
   { needed, upgrade, limit, remarks, questions = [] }: QuestionedSizing,
   { request, now, replaced }: MoreAnswers,
   alternatives: readonly Alternative[],
+  areEnough: boolean,
 ): Generator<Progress, object, undefined> {
   const { cluster } = design;
   const hosts = needed.withoutWitness ?? needed;
@@ -195,6 +203,7 @@ function* report(
     not_tested: untestedAmong(cluster, possibleFaults(cluster, needed.kinds)).map(untestedJson),
     open_questions: questionViews(cluster, questions).map(questionJson),
     stopped: started ? { count: started.count, fit: started.limit === undefined } : null,
+    todays_hosts_enough: areEnough,
     hosts_needed: hosts.count ?? null,
     drives_needed: hosts.count === undefined ? null : (drivesInEachNode(hosts.built) ?? null),
     hosts_needed_with_todays_drives: (needed.addedDrives.length > 0 ? remarks.todaysDrives : needed)?.count ?? null,
@@ -226,6 +235,18 @@ function* report(
   };
 }
 
+/** `hosts_needed` counts nodes of one size, also if those of the design differ. */
+function* withEqualNodes(
+  design: Design,
+  sizing: Required<QuestionedSizing>,
+  choices: SizingChoices,
+): Generator<Progress, QuestionedSizing, undefined> {
+  if (hasEqualNodes(design.cluster)) return sizing;
+  const equal = yield* answerSizing(design, { ...choices, makesEqual: true });
+  const questions = sizing.needed.node.own ? yield* capacityQuestions(design.cluster, equal.needed, choices) : [];
+  return { ...equal, questions: [...sizing.questions, ...questions] };
+}
+
 function firstTopic({ replace, vmMemory, vmProcessors }: CapacityCall): CapacityTopic {
   if (replace) return 'replaced';
   return (vmMemory ?? vmProcessors) === undefined ? 'hosts' : 'more';
@@ -252,7 +273,7 @@ function isSizeTyped({ hostMemory, hostProcessors, hostCores }: CapacityCall): b
 function nodesToOrder(design: Design, call: CapacityCall, onProgress: OnProgress): HostsNeeded {
   const { cluster } = design;
   const choices = { ...sizingChoices(call), isNew: isSizeTyped(call) };
-  return cluster.nodes.all.length === 0
+  return cluster.nodes.all.length === 0 || !(choices.isNew || hasEqualNodes(cluster))
     ? runWithProgress(sizeDesign(design, choices), 'Nodes needed', onProgress).needed
     : runWithProgress(hostsNeeded(cluster, sizingRequest(cluster, choices)), 'Nodes needed', onProgress);
 }
@@ -269,10 +290,9 @@ function compareSizes(
   const { failures, kinds, growth, freeSpace, perCore, hostReserve: reserve } = call;
   const work = findAlternatives(cluster, { failures, kinds, growth, freeSpace, perCore, reserve });
   const usual = runWithProgress(work, 'Other sizes of nodes', onProgress);
-  if (!isSizeTyped(call)) return listAlternatives(usual, rowsOfAnswer(design.cluster, sizing));
+  if (!isSizeTyped(call)) return listAlternatives(usual, rowsOfAnswer(design.cluster, sizing), sizing.needed);
   const needed = call.hostCores === undefined ? nodesToOrder(design, call, onProgress) : sizing.needed;
-  const decisive = needed.count === sizing.needed.count ? sizing.remarks.decisive : [];
-  return listAlternatives(usual, [{ origin: 'typed', needed, decisive }]);
+  return listAlternatives(usual, [{ origin: 'typed', needed }], needed);
 }
 
 /** Prints or writes the design with the nodes that it needs. What has changed goes to standard error. */
@@ -283,7 +303,7 @@ function designOutcome(call: CapacityCall, source: SourceFile, design: Design, o
     documents.map(({ file }) => file),
   );
   const needed = nodesToOrder(design, call, onProgress);
-  const used = runWithProgress(useNodes(withNodes(design), needed), 'Failures with the new nodes', onProgress);
+  const used = runWithProgress(writeNodes(design, needed), 'Failures with the new nodes', onProgress);
   const refuse = (why: string): CommandOutcome => ({ ...printedOutcome('', false), stderr: `${why}\n` });
   if (!('design' in used)) return refuse(describeNodesNotUsed(used));
   const stderr = `${describeUsedNodes(needed, used)}\n`;
@@ -348,7 +368,8 @@ export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgres
   const answers = answersOf(design, call, reader, onProgress);
   if (call.format === 'json') {
     const sizing = { ...answers.sizing(), questions: answers.questions(), remarks: answers.remarks() };
-    const work = report(design, sizing, answers.more(), answers.alternatives());
+    const equal = runWithProgress(withEqualNodes(design, sizing, sizingChoices(call)), 'Nodes needed', onProgress);
+    const work = report(design, equal, answers.more(), answers.alternatives(), areNodesEnough(sizing));
     return printedOutcome(formatJson(runWithProgress(work, 'Nodes needed', onProgress)), true);
   }
   const printed = hasNodes && asksForMore(cluster, call) ? answers : { ...answers, more: () => undefined };

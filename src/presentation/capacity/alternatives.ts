@@ -1,5 +1,6 @@
 /** The table of alternatives for the page, the command line and the report, and the words for taking one. */
-import type { Decisive } from '../../analysis/capacity/decisive';
+import { isNoBetter, type UsualNodes } from '../../analysis/capacity/alternatives';
+import type { DecidingMachine } from '../../analysis/capacity/decisive';
 import { drivesInEachNode } from '../../analysis/capacity/drives';
 import { limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { perCoreOf } from '../../analysis/capacity/new-nodes';
@@ -18,27 +19,28 @@ import { formatCount, formatNumber, formatSome, paragraph } from '../../util/tex
 import { assumed } from '../assumptions';
 import { heading, table, type Printout } from '../printout';
 import type { ReportSection, ReportTable } from '../report/document';
-import {
-  describeCorrections,
-  describeGivenUp,
-  describeResiliencyChanges,
-  describeStopped,
-  limitLabel,
-} from './remarks';
-import { describeLimit, describeLostTargets, describeUnknownLoad, formatNodeSize, formatTested } from './sentences';
+import { formatNodes } from './node-changes';
+import { describeCorrections, describeGivenUp, describeResiliencyChanges, describeStopped } from './remarks';
+import { describeLimit, describeLostTargets, describeUnknownLoad, formatTested } from './sentences';
 
 /** A row of the table. */
 export interface Alternative {
   readonly needed: HostsNeeded;
   readonly origin: AlternativeRow['origin'];
-  /** What decides its number, if that was searched. */
-  readonly decisive?: readonly Decisive[];
+  readonly decidedBy?: DecidingMachine | undefined;
 }
 
 /** Checks whether two answers would have one buy the same. */
 export function isSameAnswer(one: HostsNeeded, other: HostsNeeded): boolean {
   const keyOf = ({ count, node, built, withoutWitness }: HostsNeeded): string =>
-    [count, node.memory, coresOf(node), drivesInEachNode(built), withoutWitness !== undefined].join();
+    [
+      count,
+      node.memory,
+      coresOf(node),
+      JSON.stringify(node.own),
+      drivesInEachNode(built),
+      withoutWitness !== undefined,
+    ].join();
   return keyOf(one) === keyOf(other);
 }
 
@@ -55,26 +57,32 @@ export function extensionRows({ upgrade, remarks }: ExplainedSizing): readonly A
  * new nodes, or adds drives: its row is then compared with the one for today's drives.
  */
 export function rowsOfAnswer({ nodes }: Cluster, sizing: ExplainedSizing): readonly Alternative[] {
-  const { needed, remarks } = sizing;
+  const { needed } = sizing;
   const others = extensionRows(sizing);
   if (nodes.all.length === 0) return [{ origin: 'usual', needed }, ...others];
-  return needed.addedDrives.length > 0 ? [{ origin: 'design', needed, decisive: remarks.decisive }, ...others] : others;
+  return needed.addedDrives.length > 0 ? [{ origin: 'design', needed }, ...others] : others;
 }
 
 /**
- * Returns the usual sizes together with `own`, which are always shown. The fewest cores to license come first. An own
- * size only beats usual ones if it is typed, and planned as they are.
+ * Returns the usual sizes together with `own`, which are always shown. The fewest cores to license come first. A usual
+ * size is left out if the `answer` beats it, or a typed size that is planned in the same way.
  */
-export function listAlternatives(usual: readonly HostsNeeded[], own: readonly Alternative[]): readonly Alternative[] {
+export function listAlternatives(
+  usual: readonly UsualNodes[],
+  own: readonly Alternative[],
+  answer: HostsNeeded,
+): readonly Alternative[] {
   const typed = own.filter(({ origin }) => origin === 'typed').map(({ needed }) => needed);
   const rivals = typed.filter((needed) => isPlannedAsNew(needed, usual) && keepsAll(needed)).map(purchaseOf);
   const best = usual.filter((needed) => {
     const purchase = purchaseOf(needed);
-    return purchase && !rivals.some((rival) => isAsGood(rival, purchase));
+    const isBeaten = isNoBetter(needed, answer) && !isSameAnswer(needed, answer);
+    return purchase && !isBeaten && !rivals.some((rival) => isAsGood(rival, purchase));
   });
   const all = [...own, ...best.map((needed): Alternative => ({ needed, origin: 'usual' }))];
   return all
     .filter((one) => one === all.find(({ needed }) => isSameAnswer(needed, one.needed)))
+    .map((row) => ({ ...row, decidedBy: usual.find((needed) => isSameAnswer(needed, row.needed))?.decidedBy }))
     .sort((one, other) => byFewestCores(one.needed, other.needed));
 }
 
@@ -90,8 +98,8 @@ function formatSize(bytes: number): string {
 }
 
 /** Returns `64 GB` or `64 GB to 1 TB`. */
-function formatRange(bytes: readonly number[]): string {
-  return distinct([Math.min(...bytes), Math.max(...bytes)].map(formatSize)).join(' to ');
+function formatRange(values: readonly number[], format = formatSize): string {
+  return distinct([Math.min(...values), Math.max(...values)].map((value) => format(value))).join(' to ');
 }
 
 const originLabels = {
@@ -107,9 +115,10 @@ export function nodeSizeView({ node }: HostsNeeded): NodeSizeView {
   return { memory: node.memory / sizeUnits.GB, cores: coresOf(node) ?? null };
 }
 
-function alternativeRow({ needed, origin, decisive }: Alternative): AlternativeRow {
+function alternativeRow({ needed, origin }: Alternative): AlternativeRow {
   const { count, node, withoutWitness } = needed;
   const [purchase, cores] = [purchaseOf(needed), coresOf(node)];
+  const sizes = needed.built.nodes.all.map(({ values }) => values);
   return {
     origin,
     size: nodeSizeView(needed),
@@ -123,12 +132,31 @@ function alternativeRow({ needed, origin, decisive }: Alternative): AlternativeR
       ...(needed.lostTargets.length > 0 ? ['misses a target'] : []),
       ...distinct(needed.givenUp.map(({ fault }) => `less without a ${fault.kind}`)),
     ].join(', '),
-    memory: formatSize(node.memory),
-    cores: cores === undefined ? '–' : formatNumber(cores),
+    memory: formatRange(sizes.map(({ memory = 0 }) => memory)),
+    cores:
+      cores === undefined
+        ? '–'
+        : formatRange(
+            sizes.map((size) => coresOf(size) ?? cores),
+            formatNumber,
+          ),
     drives: String(drivesInEachNode(needed.built) ?? ''),
     licensed: purchase && cores !== undefined ? formatNumber(purchase.licensedCores) : '–',
-    limit: limitLabel(needed, decisive),
   };
+}
+
+/** Names the virtual machine that decides the memory of a row; empty if none does. */
+function describeDecidingMachine(alternatives: readonly Alternative[]): string {
+  const { needed, decidedBy } = alternatives.find((row) => row.decidedBy) ?? {};
+  if (!needed || !decidedBy) return '';
+  const { name, memoryMb, smallerMemory, doesPriorityHelp } = decidedBy;
+  const smaller = formatSize(smallerMemory);
+  return paragraph(
+    `${name} (${formatMemory(memoryMb)}${needed.growth > 0 ? ' with growth' : ''}) decides the memory of ${formatCount(needed.built.nodes.all.length, 'node')}.`,
+    `With ${smaller} in each, the total would be enough, but no node would have enough free for this VM.`,
+    doesPriorityHelp &&
+      `With priority = high for its role, ${smaller} would do, but a failover could then stop VMs of lower priority.`,
+  );
 }
 
 /** Says what the rows assume. Their limit for processors is only named if it matters, and `shown` has another. */
@@ -165,6 +193,7 @@ export function alternativesView(
     part: 'alternatives',
     remark: progress ? `${progress.done} of up to ${formatCount(progress.total, 'size')} found…` : order,
     rows: alternatives.map(alternativeRow),
+    note: describeDecidingMachine(alternatives),
     assumptions: describeAlternatives(alternatives, selected).map(assumed),
   };
 }
@@ -173,11 +202,11 @@ function alternativesTable(alternatives: readonly Alternative[]): ReportTable {
   const rows = alternatives.map(alternativeRow);
   const ifPool = <T>(cell: T): readonly T[] => (rows.some(({ drives }) => drives !== '') ? [cell] : []);
   return {
-    head: ['Nodes', 'Memory of each', 'Cores of each', ...ifPool('Drives of each'), 'Cores to license', 'Limit'],
+    head: ['Nodes', 'Memory of each', 'Cores of each', ...ifPool('Drives of each'), 'Cores to license'],
     numbers: [1, 2, 3, ...ifPool(4)],
-    rows: rows.map(({ nodes, remark, memory, cores, drives, licensed, limit }) => [
+    rows: rows.map(({ nodes, remark, memory, cores, drives, licensed }) => [
       remark === '' ? nodes : `${nodes} ${remark.startsWith('and') ? remark : `(${remark})`}`,
-      ...[memory, cores, ...ifPool(drives), licensed, limit],
+      ...[memory, cores, ...ifPool(drives), licensed],
     ]),
   };
 }
@@ -198,6 +227,7 @@ export function alternativesSections(alternatives: readonly Alternative[]): read
       title: 'Alternatives',
       lead,
       tables: [alternativesTable(alternatives)],
+      note: describeDecidingMachine(alternatives),
       list: describeAlternatives(alternatives),
     },
   ];
@@ -208,7 +238,8 @@ export function alternativesText(alternatives: readonly Alternative[]): Printout
   if (alternatives.length === 0) return [];
   const { head, rows, numbers } = alternativesTable(alternatives);
   const title = `Alternatives${describeSurvived(alternatives)}, the fewest cores to license first:`;
-  return [heading(title), table(rows, { head, numbers })];
+  const note = describeDecidingMachine(alternatives);
+  return [heading(title), table(rows, { head, numbers }), ...(note ? [note] : [])];
 }
 
 /** Says what has changed in the design. */
@@ -218,7 +249,7 @@ export function describeUsedNodes(needed: HostsNeeded, used: UsedNodes): string 
   const codes = distinct(warnings.map(({ code }) => code));
   const broken = formatSome(brokenScenarios.map((name) => `“${name}”`));
   return paragraph(
-    `The design now has ${formatCount(design.cluster.nodes.all.length, 'node')} of ${formatNodeSize(needed.node)}.`,
+    `The design now has ${formatNodes(design.cluster.nodes.all, 'node')}.`,
     ...notes,
     unknown && `Their size is not checked: ${unknown}.`,
     describeGivenUp(givenUp),

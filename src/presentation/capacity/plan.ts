@@ -22,15 +22,8 @@ import { drivesForm } from './drives';
 import { sizingForm } from './form';
 import { remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
-import {
-  describePlacement,
-  describeWhyNotMore,
-  formatMachineSize,
-  formatNotCounting,
-  whyNotFewer,
-  whyNotToday,
-} from './sentences';
-import { formatNeed, sizingVerdict } from './verdict';
+import { describePlacement, describeWhyNotMore, formatMachineSize, formatNotCounting, reasonLines } from './sentences';
+import { formatAnswer, sizingVerdict } from './verdict';
 
 const bytesPerGb = mbPerGb * bytesPerMb;
 
@@ -80,22 +73,19 @@ function pageVerdict(cluster: Cluster, sizing: ExplainedSizing): PageVerdictView
   if (needed.growth === 0 || needed.totals.running === 0) return verdict;
   return {
     ...verdict,
-    title: capitalised(formatNeed(needed)),
+    title: capitalised(formatAnswer(cluster, sizing)),
     detail: `With ${needed.growth}% growth. ${verdict.detail}`,
   };
 }
 
 /** Returns the view of the nodes and storage that the design needs. */
 export function hostsNeededView(cluster: Cluster, sizing: QuestionedSizing, values: CapacityValues): CapacityHosts {
-  const { needed, remarks, questions = [] } = sizing;
+  const { needed, questions = [] } = sizing;
   const { settings } = cluster;
   const form = sizingForm(cluster, needed);
   const isSized = isLoadKnown(cluster);
   const stated = (name: 'growth' | 'free_space' | 'processors_per_core'): number | undefined =>
     settings && isStated(cluster, settings, name) ? settings.values[name] : undefined;
-  // The table of alternatives names the limit of each row, but not which target it is.
-  const isLimitInTable = isSized && needed.count !== undefined && needed.shortage?.kind !== 'targets';
-  const reasons = [whyNotToday(sizing), !isLimitInTable && whyNotFewer(sizing)];
   return {
     part: 'hosts',
     values,
@@ -113,7 +103,7 @@ export function hostsNeededView(cluster: Cluster, sizing: QuestionedSizing, valu
     title: resourcesTitle(needed),
     resources: resourceRows(needed),
     pools: poolSteps(needed),
-    remarks: [...reasons.flatMap((why) => (why ? `${why.question} ${why.text}` : [])), ...remarksOf(needed, remarks)],
+    remarks: [...remarksOf(sizing), ...reasonLines(sizing)],
     assumptions: [
       ...nodeAssumptions(cluster, needed),
       ...[...describeStorageUnits(needed), ...describeUncountedMemory(cluster)].map(assumed),

@@ -1,25 +1,18 @@
 /** The remarks below the headline of `capacity`, a sentence each: what the answer lacks, what decides its number, and what would change it. */
-import type { Decisive, Remarks } from '../../analysis/capacity/decisive';
-import {
-  isLimitedByQuorum,
-  lacksProcessorsToo,
-  limitingFactorOf,
-  type HostsNeeded,
-} from '../../analysis/capacity/hosts-needed';
+import type { Decisive } from '../../analysis/capacity/decisive';
+import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import type { GivenUp } from '../../analysis/capacity/location-losses';
+import { areNodesEnough, type ExplainedSizing, type Sizing } from '../../analysis/capacity/sizing';
 import { tooSmallDisks } from '../../analysis/capacity/storage';
 import { otherKinds } from '../../analysis/capacity/tolerance';
-import type { DownReason } from '../../analysis/failures/reasons';
 import { initiallyRunningMachines, stoppedMachines } from '../../analysis/failures/services';
-import { formatSize } from '../../language/schema/units';
-import { bytesPerMb, formatMemory, machineMb } from '../../model/memory';
+import { bytesPerMb, formatMemory, machineMb, nodeMb } from '../../model/memory';
 import { resiliencyNames } from '../../model/pools';
 import { lacksProcessors, usualPerCore } from '../../model/processors';
-import { distinct, present } from '../../util/arrays';
+import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { formatFault } from '../verdict';
-import { formatDriveCounts } from './drives';
-import { describeDeclared } from './resources';
+import { describeDeclared, formatToBuy } from './resources';
 import { describeLostTargets, formatInAll } from './sentences';
 
 /** Further losses are only counted. */
@@ -54,11 +47,11 @@ export function describeCorrections({ corrections = [] }: Pick<HostsNeeded, 'cor
   return parts.length > 0 ? `First add ${parts.join('; ')}.` : undefined;
 }
 
-export function describeTargetsGivenUp({ lostTargets }: HostsNeeded): string | undefined {
+function describeTargetsGivenUp({ lostTargets }: HostsNeeded): string | undefined {
   return lostTargets.length > 0 ? `These nodes miss a target. ${describeLostTargets(lostTargets)}` : undefined;
 }
 
-export function describePreemption({ preempts }: HostsNeeded): string | undefined {
+function describePreemption({ preempts }: HostsNeeded): string | undefined {
   return preempts ? 'With these nodes, a failover stops VMs of lower priority to free memory.' : undefined;
 }
 
@@ -69,31 +62,12 @@ export function describeResiliencyChanges({ resiliencyChanges }: HostsNeeded): s
   return `These nodes change ${names} from ${resiliencyNames[first.before]} to ${resiliencyNames[first.after]}: a volume that exists must be created again.`;
 }
 
-/** Returns `your 4 nodes are enough with 512 GB of memory in each`. */
-export function formatUpgrade(upgrade: HostsNeeded): string {
-  const { built, node, withoutWitness, corrections, preempts } = upgrade;
-  const count = built.nodes.all.length;
-  const drives = present(formatDriveCounts(built));
-  const parts = [
-    `${formatList([`${formatMemory(node.memory / bytesPerMb)} of memory`, ...drives])}${count > 1 ? ' in each' : ''}`,
-    ...(withoutWitness ? ['a witness'] : []),
-    ...(corrections ? ['the missing settings'] : []),
-  ];
-  const nodes = count > 1 ? `your ${count} nodes are` : 'your node is';
-  const price = preempts ? ', but a failover then stops VMs of lower priority' : '';
-  return `${nodes} enough with ${formatList(parts)}${price}`;
-}
-
-/** Says what today's nodes need in place of further nodes. */
-export function describeUpgrade(upgrade: HostsNeeded): string {
-  return `You can do without a further node: ${formatUpgrade(upgrade)}.`;
-}
-
 /** Names the stopped virtual machines for which a node is too small even if it is empty; undefined if there are none. */
-export function describeStopped({ built, usableMb, count }: HostsNeeded): string | undefined {
-  const [node] = built.nodes.all;
+export function describeStopped({ built, count }: HostsNeeded): string | undefined {
   const names = stoppedMachines(built)
-    .filter((machine) => machineMb(machine) > usableMb || (node && lacksProcessors(node, machine)))
+    .filter((machine) =>
+      built.nodes.all.every((node) => machineMb(machine) > nodeMb(node) || lacksProcessors(node, machine)),
+    )
     .map(({ name }) => name);
   if (count === undefined || names.length === 0) return undefined;
   return `${formatSome(names)} ${names.length === 1 ? 'is' : 'are'} stopped, and too large to start on these nodes.`;
@@ -101,9 +75,9 @@ export function describeStopped({ built, usableMb, count }: HostsNeeded): string
 
 /** Names the disks of the design that are too small for its growth and free space; undefined if there are none. */
 export function describeSmallDisks({ built, totals, growth, freeSpace }: HostsNeeded): string | undefined {
-  const disks = tooSmallDisks(built, totals).map(({ name, size }) => `${name} to ${formatSize(size)}`);
+  const disks = tooSmallDisks(built, totals).map(({ name, size }) => `${name} needs ${formatToBuy(size)}`);
   if (disks.length === 0) return undefined;
-  return `${growth > 0 ? 'To have space for the growth' : `To keep ${freeSpace}% free`}, enlarge ${formatSome(disks)}.`;
+  return `${growth > 0 ? 'To have space for the growth' : `To keep ${freeSpace}% free`}, ${formatSome(disks)}.`;
 }
 
 /** Says what decides the number of nodes, and how many would do without it. */
@@ -156,23 +130,41 @@ function describeTooFewProcessors({ built, node }: HostsNeeded): string | undefi
   return `A node has only ${formatCount(processors, 'logical processor')}, too few for ${formatSome(names)}.`;
 }
 
+/** Says what the nodes of an answer need first, and what they give up. */
+export function drawbacksOf(needed: HostsNeeded): readonly string[] {
+  return [
+    describeCorrections(needed),
+    describeGivenUp(needed.givenUp),
+    describeTargetsGivenUp(needed),
+    describePreemption(needed),
+    describeResiliencyChanges(needed),
+  ].flatMap((text) => (text ? [text] : []));
+}
+
+/** If the headline is about today's nodes, the drawbacks of fewer nodes must not read as theirs. */
+function drawbacksBelowHeadline(sizing: Sizing): readonly string[] {
+  const { needed, today } = sizing;
+  const drawbacks = drawbacksOf(needed);
+  if (!today || today.count === needed.count || !areNodesEnough(sizing)) return drawbacks;
+  const ofMinimum = paragraph(
+    `The minimum of ${formatCount(needed.built.nodes.all.length, 'node')} has a drawback.`,
+    ...drawbacks,
+  );
+  return [...drawbacksOf(today), ...(drawbacks.length > 0 ? [ofMinimum] : [])];
+}
+
 /** Returns all remarks on an answer: first what it lacks, then what would need more nodes, then what would save the most. */
-export function remarksOf(
-  needed: HostsNeeded,
-  { decisive, recommendedReserve, usualRatio, todaysDrives }: Remarks,
-): readonly string[] {
-  const { givenUp, withoutWitness } = needed;
+export function remarksOf(sizing: ExplainedSizing): readonly string[] {
+  const { needed } = sizing;
+  const { decisive, recommendedReserve, usualRatio, todaysDrives } = sizing.remarks;
+  const { withoutWitness } = needed;
   // With a domain controller, an administrator or another priority, all that is asked for is still covered.
   const strongest =
     decisive.find(({ kind }) => kind === 'domain') ??
     decisive.find(({ kind }) => kind === 'administrator' || kind === 'priority') ??
     decisive.toSorted((one, other) => one.count - other.count)[0];
   return [
-    describeCorrections(needed),
-    describeGivenUp(givenUp),
-    describeTargetsGivenUp(needed),
-    describePreemption(needed),
-    describeResiliencyChanges(needed),
+    ...drawbacksBelowHeadline(sizing),
     describeStopped(needed),
     describeDeclared(needed),
     describeSmallDisks(needed),
@@ -185,35 +177,4 @@ export function remarksOf(
     describeTooFewProcessors(needed),
     strongest && describeDecisive(needed, strongest),
   ].flatMap((text) => (text ? [text] : []));
-}
-
-const failureLabels: Readonly<Partial<Record<DownReason, string>>> = {
-  affinity: 'a rule',
-  no_replica: 'replicas',
-  no_device: 'devices',
-  not_possible_owner: 'possible owners',
-  no_path: 'paths to storage',
-  disk: 'disks',
-  guest_quorum: 'a guest cluster',
-  too_few_hosts: 'an NLB cluster',
-  no_domain: 'domain controllers',
-};
-
-/** Names what limits a number of nodes in a few words. */
-export function limitLabel(needed: HostsNeeded, decisive: readonly Decisive[] = []): string {
-  if (needed.keepsNodes) return 'memory';
-  if (needed.shortage?.kind === 'targets') return 'targets';
-  const machines = decisive.find((one) => one.kind === 'machines');
-  if (decisive.some(({ kind }) => kind === 'rule')) return 'a rule';
-  if (machines?.needs === 'devices') return 'devices';
-  if (machines && needed.shortage?.kind === 'failure')
-    return machines.names.length === 1 ? 'one large VM' : 'large VMs';
-  if (needed.shortage?.kind === 'volume') return 'resiliency';
-  if (isLimitedByQuorum(needed)) return 'quorum';
-  const { shortage } = needed;
-  const factor = limitingFactorOf(needed);
-  if (lacksProcessorsToo(needed)) return 'memory, processors';
-  if (factor !== 'design') return factor ?? 'fewest possible';
-  if (shortage?.kind !== 'failure') return 'possible owners';
-  return failureLabels[shortage.limit.why] ?? 'failover';
 }

@@ -42,7 +42,7 @@ function memoryRow(needed: HostsNeeded): Row {
     share: shareOf(memoryMb, haveMb),
     why: paragraph(
       `${formatCount(running, 'running VM')}, ${running === 1 ? '' : 'each '}with ${formatMemory(machineOverheadMb)} for Hyper-V.`,
-      `A node has ${formatMemory(usableMb)} beside its reserve.`,
+      `${needed.node.own ? 'The smallest' : 'A'} node has ${formatMemory(usableMb)} beside its reserve.`,
       memoryMb > haveMb && needed.count !== undefined && 'VMs that are not protected stay down with their node.',
     ),
   };
@@ -118,15 +118,19 @@ function storageRows({ totals, freeSpace, growth }: HostsNeeded): readonly Row[]
 
 /**
  * Returns memory, processors and storage of the cluster that is needed or, if no number is enough, of as many nodes as the
- * design has. Nothing if a load is unknown.
+ * design has. Nothing if a load is unknown. `showsVolumes`: whether the volumes of the design count as available.
  */
-export function resourceRows(needed: HostsNeeded): readonly ResourceRow[] {
+export function resourceRows(needed: HostsNeeded, { showsVolumes = true } = {}): readonly ResourceRow[] {
   if (!isLoadKnown(needed.built)) return [];
   const limiting = limitingDevices(needed).length > 0 ? undefined : limitingFactorOf(needed);
   return [
     { ...memoryRow(needed), isLimit: limiting === 'memory' },
     { ...processorsRow(needed), isLimit: limiting === 'processors' || lacksProcessorsToo(needed) },
-    ...storageRows(needed).map((row) => ({ ...row, isLimit: limiting === 'storage' })),
+    ...storageRows(needed).map((row) => ({
+      ...row,
+      available: showsVolumes ? row.available : null,
+      isLimit: limiting === 'storage',
+    })),
   ];
 }
 

@@ -31,7 +31,8 @@ import { formatDuration, formatRoundedUp } from '../../model/duration';
 import { isAvailabilityGroup, isSqlServer } from '../../model/elements';
 import { locationKinds } from '../../model/kinds';
 import { bytesPerMb, formatMemory, machineOverheadMb, soldMemoryMb } from '../../model/memory';
-import { formatSpace, limitingRacks, type PoolSpace } from '../../model/pool-space';
+import { formatSpace, limitingRacks, poolsWithReplicas, type PoolSpace } from '../../model/pool-space';
+import { isNested } from '../../model/pools';
 import { coresOf } from '../../model/processors';
 import { hasAvailabilityGroup } from '../../model/replicas';
 import { isStated } from '../../model/stated';
@@ -268,10 +269,12 @@ function describeShortage(shortage: NodeShortage, { failures, built }: HostsNeed
 }
 
 /** Names the volume that allows no further node, if no number is enough. */
-function describeNested({ count, built }: HostsNeeded): string | undefined {
-  const disk = built.disks.all.find(({ values }) => values.resiliency?.startsWith('nested'));
-  return count === undefined && disk
-    ? `${disk.name} is a ${disk.values.resiliency ?? ''}, which allows only two nodes.`
+function describeNested({ count, built, shortage }: HostsNeeded): string | undefined {
+  const [volume] = poolsWithReplicas(built).flatMap((pool) =>
+    pool.volumes.filter(({ resiliency }) => isNested(resiliency, pool)),
+  );
+  return count === undefined && volume && shortage?.count === 2
+    ? `${volume.disk.name} has nested resiliency, which allows only two nodes.`
     : undefined;
 }
 

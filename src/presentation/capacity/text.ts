@@ -116,7 +116,7 @@ const verdictBlock: Block = (cluster, { sizing, questions }) => {
 };
 
 const remarksBlock: Block = (_, { sizing, remarks }) => [
-  ...remarksOf(sizing().needed, remarks()),
+  ...remarksOf({ ...sizing(), remarks: remarks() }),
   ...reasonLines(sizing()),
 ];
 

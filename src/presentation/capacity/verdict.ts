@@ -2,8 +2,10 @@
 import { unsizedPools } from '../../analysis/capacity/drives';
 import { nodesByLocation, nodeSizeOf, type NodeSize } from '../../analysis/capacity/equal-nodes';
 import { limitingDevices, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { hasTodaysHardware } from '../../analysis/capacity/node-counts';
 import { keepsAll } from '../../analysis/capacity/purchase';
 import {
+  areNodesEnough,
   explainSizing,
   sizeCluster,
   sizingRequest,
@@ -11,6 +13,7 @@ import {
   type SizingChoices,
 } from '../../analysis/capacity/sizing';
 import { tooSmallDisks } from '../../analysis/capacity/storage';
+import { smallestPurchase } from '../../analysis/capacity/todays-nodes';
 import { isTested, spreadKinds } from '../../analysis/capacity/tolerance';
 import { isLoadKnown, isStorageSized, storageGaps, uncountedIn } from '../../analysis/capacity/uncounted';
 import { possibleFaults } from '../../analysis/failures/faults';
@@ -22,13 +25,14 @@ import type { Cluster } from '../../model/cluster';
 import { poolsWithReplicas } from '../../model/pool-space';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { QuestionView } from '../../protocol/questions';
-import { distinct } from '../../util/arrays';
+import { distinct, present } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { questionViews } from '../questions/view';
 import { describeIgnoredValues, describeApplicationLosses } from '../tolerance/design-verdict';
 import { describeLeftOutStorage } from './assumptions';
 import { describeUnsizedPools, formatDriveCounts, formatReplacedDrives } from './drives';
-import { describeCorrections, describeSmallDisks, describeUpgrade, remarksOf } from './remarks';
+import { describeNodeChanges, formatNodes, formatUpgrade } from './node-changes';
+import { describeCorrections, describeSmallDisks, remarksOf } from './remarks';
 import { areSitesAlike, buyingSites, formatToBuy } from './resources';
 import {
   formatInAll,
@@ -75,8 +79,26 @@ function formatStorage({ built, totals }: HostsNeeded, isForEachSite: boolean): 
   return `${isPartial ? 'at least ' : ''}${amount}`;
 }
 
+/** Returns the unequal nodes of an answer; only the further ones if it adds some. */
+function formatUnequalNeed(cluster: Cluster, needed: HostsNeeded): string {
+  const { built, withoutWitness } = needed;
+  const drives = formatDriveCounts(built);
+  const added = built.nodes.all.filter(({ key }) => !cluster.nodes.get(key));
+  const [kind] = spreadKinds(built);
+  const further = kind
+    ? `${formatCount(built.nodes.all.length, 'node')} (${formatSpread(needed) ?? ''}), each new one like the largest in its ${kind}`
+    : formatNodes(added, 'more node');
+  const parts = [
+    added.length > 0 ? further : formatNodes(built.nodes.all, 'node'),
+    drives && `${drives} in each node`,
+    withoutWitness && 'a witness',
+    formatStorage(needed, nodesInEachSite(needed) !== undefined),
+  ];
+  return parts.filter(Boolean).join(', and ');
+}
+
 /** Returns `you need 6 nodes of 768 GB and 64 cores, and 142 TB of storage`; only the number of nodes if a load is unknown. */
-export function formatNeed(needed: HostsNeeded): string {
+export function formatNeed(cluster: Cluster, needed: HostsNeeded, lead = 'you need'): string {
   const { count, node, built, withoutWitness } = needed;
   const drives = count === undefined ? undefined : formatDriveCounts(built);
   const size = isLoadKnown(built) ? formatNodeSize(node, drives) : undefined;
@@ -89,23 +111,50 @@ export function formatNeed(needed: HostsNeeded): string {
   const spread = formatSpread(needed);
   if (size === undefined) {
     const space = isStorageSized(built) && formatStorage(needed, false);
-    return `you need ${space ? `${space}, and ` : ''}${nodes}${drives ? ` with ${drives} in each node` : ''}${spread ? `: ${spread}` : ''}`;
+    return `${lead} ${space ? `${space}, and ` : ''}${nodes}${drives ? ` with ${drives} in each node` : ''}${spread ? `: ${spread}` : ''}`;
   }
+  if (node.own) return `${lead} ${formatUnequalNeed(cluster, needed)}`;
   const each = nodesInEachSite(needed);
   const storage = formatStorage(needed, each !== undefined);
   if (each !== undefined && storage)
-    return `you need ${formatCount(each, 'node')} and ${storage}, with ${size} in each node${withoutWitness ? ', and a witness' : ''}`;
+    return `${lead} ${formatCount(each, 'node')} and ${storage}, with ${size} in each node${withoutWitness ? ', and a witness' : ''}`;
   const parts = [
     withoutWitness ? `${nodes}, with ${size} in each node` : `${nodes} of ${size}`,
     spread,
     storage && `and ${storage}`,
   ];
-  return `you need ${parts.filter(Boolean).join(', ')}`;
+  return `${lead} ${parts.filter(Boolean).join(', ')}`;
+}
+
+function formatEnough(today: HostsNeeded): string {
+  const { built, node } = today;
+  const count = built.nodes.all.length;
+  const size =
+    isLoadKnown(built) && hasOnly(built, node) ? ` of ${formatNodeSize(node, formatDriveCounts(built))}` : '';
+  const nodes = count === 1 ? `your node${size} is` : `your ${count} nodes${size} are`;
+  const drives = size === '' && formatDriveCounts(built);
+  const storage = isStorageSized(built) && formatStorage(today, nodesInEachSite(today) !== undefined);
+  return [
+    `${nodes} enough${isLoadKnown(built) ? '' : ' in number'}${drives ? ` with ${drives} in each` : ''}`,
+    ...(storage ? [`and the data needs ${storage}`] : []),
+  ].join(', ');
+}
+
+/** Says that the nodes of a design are enough, or else what it needs, the smaller purchase first. */
+export function formatAnswer(cluster: Cluster, sizing: Sizing): string {
+  const { needed, today, upgrade } = sizing;
+  if (today && areNodesEnough(sizing)) return formatEnough(today);
+  if (!upgrade) return formatNeed(cluster, needed);
+  const memory = `you need ${formatUpgrade(cluster, upgrade)}`;
+  if ((needed.count ?? 0) > cluster.nodes.all.length) return formatNeed(cluster, needed, `${memory}, or`);
+  return [memory, ...present(formatStorage(upgrade, false))].join(', and ');
 }
 
 /** Returns the headline, without a full stop. */
-export function describeNeed(needed: HostsNeeded): string {
-  return needed.growth > 0 ? `With ${needed.growth}% growth, ${formatNeed(needed)}` : capitalised(formatNeed(needed));
+export function describeNeed(cluster: Cluster, sizing: Sizing): string {
+  const { growth } = sizing.needed;
+  const answer = formatAnswer(cluster, sizing);
+  return growth > 0 ? `With ${growth}% growth, ${answer}` : capitalised(answer);
 }
 
 const ifClusterPlaces = 'if the cluster places the roles itself';
@@ -130,7 +179,7 @@ type OwnVerb = 'have' | 'plan';
 
 /** Returns `You have 4 nodes`, with their size if it is not that of the answer. */
 function describeOwnNodes(cluster: Cluster, needed: HostsNeeded, verb: OwnVerb): string {
-  const { node, growth, withoutWitness } = needed;
+  const { node, withoutWitness } = needed;
   const nodes = cluster.nodes.all;
   const own = nodeSizeOf(cluster);
   const size = hasOnly(cluster, node) ? '' : ` of ${hasOnly(cluster, own) ? formatNodeSize(own) : 'different sizes'}`;
@@ -138,7 +187,7 @@ function describeOwnNodes(cluster: Cluster, needed: HostsNeeded, verb: OwnVerb):
   const away = nodes
     .filter(({ values }) => values.state !== 'up')
     .map(({ name, values }) => `${name} is ${values.state}`);
-  return `${growth > 0 ? 'Today you' : 'You'} ${verb} ${formatCount(nodes.length, 'node')}${size}${formatInAll(needed)}${drives ? ` with ${drives} in each` : ''}${withoutWitness ? ' without a witness' : ''}${away.length > 0 ? `, of which ${formatList(away)}` : ''}`;
+  return `You ${verb} ${formatCount(nodes.length, 'node')}${size}${formatInAll(needed)}${drives ? ` with ${drives} in each` : ''}${withoutWitness ? ' without a witness' : ''}${away.length > 0 ? `, of which ${formatList(away)}` : ''}`;
 }
 
 const lacking = { processors: 'too few processors', pool: 'too little space in the pool' } as const;
@@ -153,7 +202,7 @@ function describeToday(cluster: Cluster, sizing: Sizing, verb: OwnVerb): string 
   const { count = Infinity, node } = needed;
   const nodes = cluster.nodes.all;
   const have = describeOwnNodes(cluster, needed, verb);
-  const survives = `the design ${formatSurvives(cluster, needed)}`;
+  const survives = `${needed.growth > 0 ? 'without growth ' : ''}the design ${formatSurvives(cluster, needed)}`;
   if (countAsPlaced !== undefined) {
     const otherwise = `${count === Infinity ? 'no number is enough' : `you need ${count}`} ${ifClusterPlaces}`;
     return isEnoughToday(sizing)
@@ -170,8 +219,26 @@ function describeToday(cluster: Cluster, sizing: Sizing, verb: OwnVerb): string 
   return shortages.length > 0 ? `${have}, ${describeLacking(sizing)}.` : `${have}, and ${survives}.`;
 }
 
+/** Lists the nodes that are enough, and says if less would do. */
+function describeEnough(cluster: Cluster, { needed }: Sizing): string {
+  const { built, node, withoutWitness } = needed;
+  const nodes = cluster.nodes.all;
+  const count = built.nodes.all.length;
+  const drives = formatReplacedDrives(cluster, built) && formatDriveCounts(built);
+  const spread = formatSpread(needed);
+  const fewer = `${formatCount(count, 'node')}${spread ? ` (${spread})` : ''}${drives ? ` with ${drives} in each` : ''}`;
+  return paragraph(
+    !hasOnly(cluster, node) && nodes.every(({ values }) => values.memory) && `You have ${formatNodes(nodes, 'node')}.`,
+    describeUnsized(cluster) ??
+      `With ${nodes.length === 1 ? 'it' : 'them'}, the design ${formatSurvives(cluster, needed)}.`,
+    (count < nodes.length || drives !== undefined) &&
+      `The minimum is ${fewer}${withoutWitness ? ' and a witness' : ''}.`,
+  );
+}
+
 /** Says how the design compares with the answer. If it has these nodes, or none, the sentence is about the answer. */
 function describeOutcome(cluster: Cluster, sizing: Sizing, verb: OwnVerb): string {
+  if (areNodesEnough(sizing)) return describeEnough(cluster, sizing);
   const { needed } = sizing;
   const { count, node, built, withoutWitness } = needed;
   const have = cluster.nodes.all.length;
@@ -200,22 +267,28 @@ export function sizingVerdict(cluster: Cluster, sizing: Sizing, verb: OwnVerb = 
   const { needed } = sizing;
   if (servicesOf(cluster).length === 0 && isEnoughToday(sizing))
     return { state: 'pending', title: 'Nothing to size yet', detail: 'The design has no roles yet.' };
+  const judged = areNodesEnough(sizing) ? smallestPurchase(sizing) : needed;
+  const lacksSize = verb === 'have' && !sizing.today && hasTodaysHardware(cluster, needed);
   const isShort =
+    lacksSize ||
     needed.keepsNodes === true ||
     (needed.count ?? Infinity) > (cluster.nodes.all.length || needed.built.nodes.all.length);
   const [ofApplications] = describeApplicationLosses({ ...sizing, faults: possibleFaults(cluster, needed.kinds) });
   const ignored = describeIgnoredValues(cluster);
   const leftOut = paragraph(describeLeftOutStorage(cluster), ignored && `${ignored}.`);
   const isComplete =
-    !isShort && !leftOut && !ofApplications && keepsAll(needed) && hasEnoughStorage(needed) && isLoadKnown(cluster);
+    !isShort && !leftOut && !ofApplications && keepsAll(judged) && hasEnoughStorage(judged) && isLoadKnown(cluster);
   return {
     state: isEnoughToday(sizing) ? (isComplete && isTested(cluster, needed) ? 'online' : 'pending') : 'failed',
-    title: describeNeed(needed),
+    title: describeNeed(cluster, sizing),
     detail: paragraph(
       describeOutcome(cluster, sizing, verb),
       ofApplications && `But ${ofApplications}.`,
-      sizing.upgrade && describeUpgrade(sizing.upgrade),
-      describeUnsizedPools(needed),
+      lacksSize &&
+        smallestPurchase(sizing).count !== undefined &&
+        describeNodeChanges(cluster, smallestPurchase(sizing)),
+      sizing.upgrade?.preempts && 'With more memory alone, a failover stops VMs of lower priority.',
+      describeUnsizedPools(judged),
       leftOut,
     ),
   };
@@ -230,13 +303,15 @@ function shortTitle(cluster: Cluster, sizing: Sizing): string {
     return count === undefined ? 'Enough only as placed now' : `Enough as placed, else needs ${count} nodes`;
   if (countAsPlaced !== undefined)
     return `Needs ${countAsPlaced} nodes as placed${count === undefined ? '' : `, else ${count}`}; has ${have}`;
-  if (sizing.upgrade) return `Needs ${count === undefined ? '' : `${count} nodes or `}more memory${grown}`;
+  if (sizing.upgrade)
+    return `Needs more memory${count !== undefined && count > have ? ` or ${count} nodes` : ''}${grown}`;
   if (count === undefined) return `No number of these nodes is enough${grown}`;
   const nodes = `${formatCount(count, 'node')}${needed.withoutWitness ? ' and a witness' : ''}`;
   if (count > have) return `Needs ${nodes}${grown}, has ${have}`;
   const drives = needed.addedDrives.length > 0 && formatDriveCounts(needed.built);
   if (drives) return `Needs ${drives} in each node${grown}`;
   if (!isEnoughToday(sizing)) return needed.withoutWitness ? 'Needs a witness' : 'Not enough as it is now';
+  if (!sizing.today) return `Needs other nodes${grown}`;
   if (!isLoadKnown(cluster)) return `Needs ${nodes}, size not calculated`;
   if (unsizedPools(needed.built, needed.totals).length > 0) return 'Enough nodes, drives not stated';
   if (!hasEnoughStorage(needed)) return `Enough nodes, too little storage${grown}`;
@@ -298,9 +373,10 @@ export function* reviewVerdict(
     const reasons = [describeCorrections(sizing.needed), describeSmallDisks(sizing.needed)].flatMap((one) => one ?? []);
     return { verdict: sizingVerdict(cluster, sizing), reasons };
   }
-  const sizing = yield* explainSizing(cluster, choices);
+  // The nodes are not chosen yet, so the headline says how many are needed.
+  const sizing = { ...(yield* explainSizing(cluster, choices)), today: undefined, upgrade: undefined };
   const verdict = sizingVerdict(cluster, sizing, 'plan');
-  const reasons = remarksOf(sizing.needed, sizing.remarks);
+  const reasons = remarksOf(sizing);
   if (sizing.needed.count !== undefined) return { verdict, reasons };
   const why = whyNotFewer(sizing);
   const standIn = `Until you choose other nodes, the design gets ${cluster.nodes.all.length} of these.`;

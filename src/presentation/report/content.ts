@@ -88,11 +88,7 @@ function chaptersOf(source: ReportSource): readonly ReportSection[] {
   const limit = describeSitesLimit(cluster);
   return [
     ...chapter('Requirements', requirementSections(cluster, failures.targets)),
-    ...chapter(
-      'Design',
-      designSections(cluster, failures),
-      'This chapter shows the design as it is today, before any growth.',
-    ),
+    ...chapter('Design', designSections(cluster, failures), 'This chapter shows the design before any growth.'),
     ...chapter(
       'Failures',
       [
@@ -131,7 +127,8 @@ function firstPageQuestions({
   questions = [],
   sizing,
 }: ReportSource): readonly ListedQuestion[] {
-  const ofOrder = sizing && (sizing.needed.count ?? 0) >= cluster.nodes.all.length ? sizing.questions : undefined;
+  const ofOrder =
+    sizing && ((sizing.upgrade ?? sizing.needed).count ?? 0) >= cluster.nodes.all.length ? sizing.questions : undefined;
   return [...questionViews(cluster, [...questions, ...(ofOrder ?? [])]), ...factQuestions(cluster, failures.targets)];
 }
 

@@ -1,7 +1,7 @@
 /** The chapter *Design* of the report: the four diagrams, each with the tables of what is to be built. */
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import { formatBytes } from '../../diagram/labels';
-import { formatSize, sizeUnits } from '../../language/schema/units';
+import { formatSize } from '../../language/schema/units';
 import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf, destinationOf, intervalOf, isHyperVReplica, dataHoldersOf } from '../../model/copies';
@@ -16,7 +16,6 @@ import {
 } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
 import { isConnected, networkOfAddress } from '../../model/networks';
-import { formatSpace } from '../../model/pool-space';
 import { poolsOf, resiliencyNames } from '../../model/pools';
 import { logicalProcessorsOf } from '../../model/processors';
 import { quorumSetup } from '../../model/quorum';
@@ -26,6 +25,7 @@ import { isAssumed, isStated } from '../../model/stated';
 import { groupBy, present } from '../../util/arrays';
 import { capitalised, formatList, formatState } from '../../util/text';
 import { formatDrives } from '../capacity/drives';
+import { formatToBuy } from '../capacity/resources';
 import { megabitsPerGigabit } from '../maintenance/sentences';
 import { isWitnessAssumed, markAssumed, markedName } from './assumed';
 import { elementTable, reportSection, type ReportSection, type ReportTable } from './document';
@@ -33,13 +33,6 @@ import { formatMembers } from './members';
 
 export function formatSpeed(mbps: number): string {
   return mbps < megabitsPerGigabit ? `${mbps} Mbit/s` : `${mbps / megabitsPerGigabit} Gbit/s`;
-}
-
-/** A disk is created with this size, so it is not rounded to a tenth of a TB. */
-function formatDiskSize(bytes: number | undefined): string {
-  if (bytes === undefined) return '';
-  const isExact = bytes < sizeUnits.TB || formatSpace(bytes, Math.floor) === formatSpace(bytes, Math.ceil);
-  return isExact ? formatBytes(bytes) : `${Math.ceil(bytes / sizeUnits.GB)} GB`;
 }
 
 function namesOf(elements: readonly { readonly name: string }[] = []): string {
@@ -162,7 +155,7 @@ function storageTables(cluster: Cluster): readonly ReportTable[] {
     elementTable(['Disk', 'Storage', 'LUN', 'Size', 'Resiliency', 'Volumes'], [2, 3], disks.all, (disk) => [
       markedName(storages.get(disk.values.storage?.key)),
       disk.values.lun,
-      markAssumed(formatDiskSize(disk.values.size), isAssumed(disk, 'size')),
+      markAssumed(disk.values.size === undefined ? '' : formatToBuy(disk.values.size), isAssumed(disk, 'size')),
       [...present(resiliencies.get(disk)), ...(disk.values.thin ? ['thin'] : [])].join(', '),
       disk.volumes.flatMap(({ path }) => path?.text ?? []).join(', '),
     ]),

@@ -1,11 +1,11 @@
 /** What a design requires, as a table to order from: the hardware after growth, and what the times of a recovery rely on. */
-import { withFewestDrives } from '../../analysis/capacity/drives';
+import { withRealDriveSizes } from '../../analysis/capacity/drives';
 import { nodesByLocation } from '../../analysis/capacity/equal-nodes';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
-import { perCoreOf } from '../../analysis/capacity/new-nodes';
+import { perCoreOf, soldCores } from '../../analysis/capacity/new-nodes';
 import { licensedCores } from '../../analysis/capacity/purchase';
 import { neededPools } from '../../analysis/capacity/resources';
-import { sizingRequest, withUpgradeChosen, type ExplainedSizing } from '../../analysis/capacity/sizing';
+import { sizingRequest } from '../../analysis/capacity/sizing';
 import { grow } from '../../analysis/capacity/storage';
 import { withGrownMemory } from '../../analysis/capacity/totals';
 import { missingSites } from '../../analysis/failures/assumptions';
@@ -19,7 +19,7 @@ import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf, dataHoldersOf, destinationOf, intervalOf, type Copy } from '../../model/copies';
 import { formatDuration } from '../../model/duration';
-import type { Adapter, ClusterNode, Storage, VirtualMachine } from '../../model/elements';
+import type { Adapter, Storage, VirtualMachine } from '../../model/elements';
 import { savedMemoryOf, usualFreeSpace, withFreeSpace } from '../../model/free-space';
 import { domainControllersOf } from '../../model/needs/needs';
 import { providersOfWitness } from '../../model/needs/storage';
@@ -34,8 +34,9 @@ import { isStated } from '../../model/stated';
 import { reactionTimeOf } from '../../model/tiers';
 import { distinct, groupBy, present, sum, sumBy, unique } from '../../util/arrays';
 import { formatCount, formatList, formatNumber, paragraph } from '../../util/text';
+import { describeLeftOutStorage } from '../capacity/assumptions';
 import { formatDrives, formatRawSpace } from '../capacity/drives';
-import { orderLead, orderRemarks, type ReportedSizing } from '../capacity/report';
+import { nodesToOrder, orderLead, orderRemarks, type ReportedSizing } from '../capacity/report';
 import { formatToBuy } from '../capacity/resources';
 import { formatNodeSize } from '../capacity/sentences';
 import { markedName } from './assumed';
@@ -58,7 +59,7 @@ interface OrderItem {
 /** Formats a size in the decimal units of vendors, rounded up. */
 function formatAsSold(bytes: number): string {
   if (bytes < 1e12) return `${Math.ceil(bytes / 1e9)} GB`;
-  return `${bytes < 1e13 ? Math.ceil(bytes / 1e11) / 10 : formatNumber(Math.ceil(bytes / 1e12))} TB`;
+  return `${bytes < 1e14 ? Math.ceil(bytes / 1e11) / 10 : formatNumber(Math.ceil(bytes / 1e12))} TB`;
 }
 
 function inSite(cluster: Cluster, name: string, element: Parameters<typeof siteOf>[1]): string {
@@ -75,23 +76,6 @@ function formatPorts(cluster: Cluster, adapters: readonly Adapter[], noun: strin
   return [...groupBy(adapters, speedOf)].map(
     ([speed, { length }]) => `${formatCount(length, noun)}${speed > 0 ? ` of ${formatSpeed(speed)}` : ''}`,
   );
-}
-
-/** If no number of today's nodes is enough, these get more memory, or the first alternative replaces them. */
-function sizingToOrder(answer: ReportedSizing): ExplainedSizing {
-  if (answer.needed.count !== undefined) return answer;
-  const upgrade = answer.upgrade ?? answer.alternatives.find(({ needed }) => needed.count !== undefined)?.needed;
-  return withUpgradeChosen({ ...answer, upgrade });
-}
-
-/** The verdicts hold for the nodes of the design, so these are ordered unless they are too few, too small or lack drives. */
-function clusterToOrder(cluster: Cluster, needed: HostsNeeded | undefined): Cluster {
-  if (needed?.count === undefined) return cluster;
-  const size = needed.node;
-  const isFullSize = ({ values }: ClusterNode): boolean =>
-    (values.memory ?? 0) >= size.memory && (coresOf(values) ?? 0) >= (coresOf(size) ?? 0);
-  const hasEnough = cluster.nodes.all.filter(isFullSize).length >= needed.count && needed.addedDrives.length === 0;
-  return hasEnough ? withFewestDrives(cluster, needed.totals, { mayAdd: false, mayRemove: true }) : needed.built;
 }
 
 function nodeItems(cluster: Cluster, growth: number): readonly OrderItem[] {
@@ -165,7 +149,7 @@ function switchItems(cluster: Cluster): readonly OrderItem[] {
 function poolSize(pool: SizedPool): readonly string[] {
   const volumes = volumeSpaces(pool).map(({ resiliency, size }) =>
     size > 0
-      ? `${formatAsSold(size)} usable as ${resiliencyNames[resiliency]} (${formatToBuy(size)} in Windows)`
+      ? `${resiliencyNames[resiliency]} with ${formatToBuy(size)} usable in Windows`
       : resiliencyNames[resiliency],
   );
   const drives = formatRawSpace(pool, formatAsSold) ?? 'drives not stated';
@@ -179,9 +163,10 @@ function cacheNote(pool: Storage): string | undefined {
 }
 
 /** Windows Server Standard does not include Storage Spaces Direct. */
-function editionItems({ storages, nodes }: Cluster): readonly OrderItem[] {
-  if (!storages.all.some(isPool)) return [];
-  const edition = 'Windows Server Datacenter or Azure Local, for Storage Spaces Direct';
+function licenseItems({ storages, nodes }: Cluster): readonly OrderItem[] {
+  const edition = storages.all.some(isPool)
+    ? 'Windows Server Datacenter or Azure Local, for Storage Spaces Direct'
+    : 'Windows Server';
   return merged(
     nodes.all.map(({ values }) => {
       const cores = present(coresOf(values)).map((count) => formatCount(licensedCores(count), 'core'));
@@ -247,7 +232,7 @@ function coresFor(cluster: Cluster, replicas: readonly VirtualMachine[], needed:
   const largest = counts.reduce((most, count) => Math.max(most, count), 0);
   const newNode = sizingRequest(cluster, { cores: 1, perCore: needed.perCore, isNew: true });
   const forAll = grow(sum(counts), needed.growth) / perCoreOf(newNode);
-  return Math.ceil(Math.max(forAll, coresOf({ processors: largest, cores: undefined }) ?? 0));
+  return soldCores(Math.max(forAll, coresOf({ processors: largest, cores: undefined }) ?? 0));
 }
 
 function copyItems(cluster: Cluster, needed: HostsNeeded | undefined): readonly OrderItem[] {
@@ -320,9 +305,9 @@ function witnessItems(cluster: Cluster): readonly OrderItem[] {
 }
 
 /** In a cluster with several sites, the times rely on their links, and on whatever has no site. */
-function siteItems(cluster: Cluster): readonly OrderItem[] {
+function siteItems(cluster: Cluster, lags: readonly OrderItem[]): readonly OrderItem[] {
   const sites = nodesByLocation(cluster, 'site');
-  if (sites.length < 2) return [];
+  if (sites.length < 2) return lags;
   const { witness, devices } = missingSites(cluster);
   const unplaced = [...(witness === undefined ? [] : [{ name: 'The witness' }]), ...devices];
   // The limit is Microsoft's for Storage Replica.
@@ -334,7 +319,11 @@ function siteItems(cluster: Cluster): readonly OrderItem[] {
     conditions: ['In a third place, so that the loss of a site does not affect it.'],
   };
   return [
-    { name: `Link between ${namesOrCount(sites, 'site')}`, size: [], conditions },
+    {
+      name: `Link between ${namesOrCount(sites, 'site')}`,
+      size: [],
+      conditions: [...conditions, ...lags.flatMap((lag) => lag.conditions ?? [])],
+    },
     ...(unplaced.length > 0 ? [elsewhere] : []),
   ];
 }
@@ -361,15 +350,18 @@ function lagItems({ disks, groups }: Cluster): readonly OrderItem[] {
     ...groups.all.flatMap((group) => availabilityGroupOf(group)?.replicas ?? []),
   ];
   const lagging = replicas.filter(({ values }) => values.mode === 'asynchronous' && values.lag !== undefined);
-  return [...groupBy(lagging, ({ values }) => values.lag ?? 0)].map(([lag, some]) => ({
-    name: `Link to ${namesOrCount(
+  return [...groupBy(lagging, ({ values }) => values.lag ?? 0)].map(([lag, some]) => {
+    const names = namesOrCount(
       unique(some, ({ key }) => key),
       'replica',
       3,
-    )}`,
-    size: [],
-    conditions: [`Keeps the asynchronous replica at most ${formatDuration(lag)} behind.`],
-  }));
+    );
+    return {
+      name: `Link to ${names}`,
+      size: [],
+      conditions: [`Keeps ${names} at most ${formatDuration(lag)} behind.`],
+    };
+  });
 }
 
 /** Returns the time in ms within which each element must be repaired, by its name. */
@@ -387,18 +379,18 @@ function repairsOf(targets: TargetsVerdict | undefined, cases: readonly CopyCase
 
 export function orderSection(
   cluster: Cluster,
-  answer: ReportedSizing | undefined,
+  sizing: ReportedSizing | undefined,
   targets: TargetsVerdict | undefined,
   { cases, procedures }: ReportedRecovery,
 ): ReportSection {
-  const sizing = answer && sizingToOrder(answer);
-  const { needed } = sizing ?? {};
-  const [ordered, growth] = [clusterToOrder(cluster, needed), needed?.growth ?? 0];
+  const needed = sizing && nodesToOrder(sizing);
+  const ordered = needed?.count === undefined ? withRealDriveSizes(cluster) : needed.built;
+  const growth = needed?.growth ?? 0;
   const hardware = joined([
     ...nodeItems(ordered, growth),
     ...switchItems(ordered),
     ...storageItems(cluster, ordered, needed),
-    ...editionItems(ordered),
+    ...licenseItems(ordered),
     ...witnessItems(ordered),
     ...controllerItems(cluster),
     ...copyItems(cluster, needed),
@@ -415,9 +407,8 @@ export function orderSection(
   const reaction = `Has done the manual steps within ${formatDuration(reactionTimeOf(cluster))}.`;
   const items: readonly OrderItem[] = [
     ...hardware,
-    ...siteItems(cluster),
+    ...siteItems(cluster, targets ? lagItems(cluster) : []),
     ...copyLinkItems(cluster),
-    ...(targets ? lagItems(cluster) : []),
     ...[...others].map(([ms, some]) => ({ name: namesOrCount(some, 'element'), size: [], conditions: [repaired(ms)] })),
     ...[...(targets?.requires.keepingData ?? [])].map(({ name }) => ({
       name: `Data of ${name}`,
@@ -436,10 +427,10 @@ export function orderSection(
   const sizeTitle = growth > 0 ? `Each at least, with ${growth}% growth` : 'Each at least';
   const isSized = cluster.disks.all.some(({ values }) => values.size) || (needed?.totals.toBuy ?? 0) > 0;
   return reportSection('What this requires', {
-    lead: sizing ? orderLead(cluster, sizing, ordered) : '',
+    lead: sizing ? paragraph(describeLeftOutStorage(cluster), orderLead(cluster, sizing)) : '',
     tables: [{ head: ['Item', 'Number', sizeTitle, 'The times above rely on'], numbers: [], rows }],
     note: paragraph(
-      ...(sizing ? orderRemarks(cluster, sizing, ordered === sizing.needed.built) : []),
+      ...(sizing ? orderRemarks(cluster, sizing) : []),
       ...hardware.map(({ note }) => note),
       'Add the storage adapters, switches and cables that the design does not list.',
       cluster.storages.all.some(isPool) &&

@@ -1,6 +1,7 @@
 /** Creates the report of a design: runs its simulations, and writes it as HTML or Markdown. Its runbook is a document of its own. */
 import { findAlternatives } from '../../analysis/capacity/alternatives';
-import { sizeDesign, withNodes } from '../../analysis/capacity/answers';
+import { sizeDesign } from '../../analysis/capacity/answers';
+import { withNodes } from '../../analysis/capacity/first-nodes';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { inPart, type Progress } from '../../analysis/progress';
 import { capacityQuestions, type QuestionedSizing, remarksBesideQuestions } from '../../analysis/questions/capacity';
@@ -39,7 +40,10 @@ function* sizeForReport(
   growth: number | undefined,
 ): Generator<Progress, ReportedSizing & QuestionedSizing, undefined> {
   const answer = yield* inPart('Nodes needed', sizeDesign(design, { growth }));
-  const questions = yield* inPart('Open questions of the nodes', capacityQuestions(design.cluster, answer.needed));
+  const questions = yield* inPart(
+    'Open questions of the nodes',
+    capacityQuestions(design.cluster, answer.upgrade ?? answer.needed),
+  );
   const remarks = yield* inPart('Remarks on the nodes', remarksBesideQuestions(design, answer.needed, questions));
   const sizing = { ...answer, questions, remarks };
   return {
@@ -47,6 +51,7 @@ function* sizeForReport(
     alternatives: listAlternatives(
       yield* inPart('Other sizes of nodes', findAlternatives(withNodes(design).cluster, { growth })),
       rowsOfAnswer(design.cluster, sizing),
+      answer.needed,
     ),
   };
 }

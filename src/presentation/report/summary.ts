@@ -37,7 +37,7 @@ export function describeDesign(cluster: Cluster, failures: ReportedFailures): st
     ...(backups ? [`restores backups from ${backups}`] : []),
   ];
   return paragraph(
-    `Today the cluster has ${formatCount(nodes.all.length, 'node')}${place}, and runs ${formatServiceCount(services)}.`,
+    `The design has ${formatCount(nodes.all.length, 'node')}${place}, and runs ${formatServiceCount(services)}.`,
     atRest.down.length > 0 && `${outcomeHeadline(atRest)}.`,
     targets && survived && `If ${survived} fails, it recovers without an administrator.`,
     steps.length > 0 && `To bring back what has a tier after a disaster, an administrator ${steps.join(', and ')}.`,

@@ -23,7 +23,7 @@ import type { RowChange } from '../../protocol/machine-table';
 import type { PageVerdictView } from '../../protocol/pages';
 import { distinct, groupBy, present, unique } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
-import { describeSmallDisks, describeUpgrade } from '../capacity/remarks';
+import { describeSmallDisks } from '../capacity/remarks';
 import { describeNeed } from '../capacity/verdict';
 import { changeCells } from '../machine-table/changes';
 import { DesignDraft } from '../machine-table/draft';
@@ -144,12 +144,12 @@ function addedFindings(before: Design, after: readonly Finding[]): readonly Find
 function* describeShortage({ cluster }: Design): Generator<Progress, string, undefined> {
   const nodes = cluster.nodes.all.length;
   if (nodes === 0) return '';
-  const { needed, upgrade } = yield* sizeCluster(cluster);
-  const lacksNodes = (needed.count ?? Infinity) > nodes;
+  const sizing = yield* sizeCluster(cluster);
+  const { needed, today } = sizing;
+  const lacksNodes = today === undefined;
   return paragraph(
-    (lacksNodes || needed.addedDrives.length > 0) && `${describeNeed(needed)}.`,
+    (lacksNodes || needed.addedDrives.length > 0) && `${describeNeed(cluster, sizing)}.`,
     lacksNodes && `The design has ${formatCount(nodes, 'node')}.`,
-    upgrade && describeUpgrade(upgrade),
     describeSmallDisks(needed),
   );
 }

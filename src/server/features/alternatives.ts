@@ -1,12 +1,13 @@
 /** Runs the analyses behind the upper part of the page *Plan Capacity*: the nodes that are needed, their alternatives, and the edit that takes them. */
-import { findAlternatives } from '../../analysis/capacity/alternatives';
-import { answerSizing, withNodes } from '../../analysis/capacity/answers';
-import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { findAlternatives, type UsualNodes } from '../../analysis/capacity/alternatives';
+import { answerSizing } from '../../analysis/capacity/answers';
+import { withNodes } from '../../analysis/capacity/first-nodes';
 import { newNodesNeeded } from '../../analysis/capacity/new-nodes';
 import { withUpgradeChosen, type ExplainedSizing } from '../../analysis/capacity/sizing';
 import { isLoadKnown } from '../../analysis/capacity/uncounted';
-import { useNodes, type NodesNotUsed, type UsedNodes } from '../../analysis/capacity/use-nodes';
+import type { NodesNotUsed, UsedNodes } from '../../analysis/capacity/use-nodes';
 import { type QuestionedSizing, withCapacityQuestions } from '../../analysis/questions/capacity';
+import { writeNodes } from '../../interchange/import/first-nodes';
 import type { Document } from '../../language/document';
 import { sizeUnits } from '../../language/schema/units';
 import type { Design } from '../../model/design';
@@ -33,7 +34,7 @@ interface NodesChange {
 export class NodesPlanner {
   readonly #sizings = createCache<ExplainedSizing>();
   readonly #questioned = createCache<QuestionedSizing>();
-  readonly #usual = createCache<readonly HostsNeeded[]>();
+  readonly #usual = createCache<readonly UsualNodes[]>();
   readonly #used = createCache<UsedNodes | NodesNotUsed>();
 
   constructor(private readonly design: Design) {}
@@ -74,11 +75,7 @@ export class NodesPlanner {
   *alternatives(values: CapacityValues): PlanWork<CapacityAlternatives> {
     const { cluster } = withNodes(this.design);
     const { otherMemory, otherCores } = values;
-    const rowOf = (origin: Alternative['origin'], { needed, remarks }: ExplainedSizing): Alternative => ({
-      origin,
-      needed,
-      decisive: remarks.decisive,
-    });
+    const rowOf = (origin: Alternative['origin'], { needed }: ExplainedSizing): Alternative => ({ origin, needed });
     const ofDesign = yield* this.#sizing();
     const own = [
       ...(otherMemory === undefined ? [] : [rowOf('typed', yield* this.#sizing(otherMemory, otherCores))]),
@@ -87,11 +84,11 @@ export class NodesPlanner {
     ];
     const selected = rowOf('typed', yield* this.#selected(values));
     // A selected row stays, also if other values have made another size better.
-    const rowsWith = (usual: readonly HostsNeeded[]): readonly Alternative[] => {
-      const rows = listAlternatives(usual, own);
+    const rowsWith = (usual: readonly UsualNodes[]): readonly Alternative[] => {
+      const rows = listAlternatives(usual, own, ofDesign.needed);
       const same = rows.find(({ needed }) => isSameAnswer(needed, selected.needed));
-      if (!same) return listAlternatives(usual, [...own, selected]);
-      return rows.map((row) => (row === same ? { ...selected, origin: row.origin } : row));
+      if (!same) return listAlternatives(usual, [...own, selected], ofDesign.needed);
+      return rows.map((row) => (row === same ? { ...row, needed: selected.needed } : row));
     };
     const usual = yield* this.#usual([], function* () {
       const work = findAlternatives(cluster, {});
@@ -111,7 +108,7 @@ export class NodesPlanner {
     const { design } = this;
     const { needed } = yield* this.#selected(values);
     const key = [needed.node, needed.ratio, needed.keepsDrives, needed.keepsNodes, needed.isNew];
-    const used = yield* this.#used(key, () => useNodes(withNodes(design), needed));
+    const used = yield* this.#used(key, () => writeNodes(design, needed));
     if (!('design' in used)) return { refused: describeNodesNotUsed(used) };
     const files = design.documents.flatMap((document, index) => {
       const changed = used.design.documents[index];

@@ -8,7 +8,7 @@ import { explainSizing, sizingRequest, type SizingChoices } from '../../../src/a
 import { useNodes } from '../../../src/analysis/capacity/use-nodes';
 import { sizeUnits } from '../../../src/language/schema/units';
 import { remarksOf } from '../../../src/presentation/capacity/remarks';
-import { describeNeed, sizingVerdict } from '../../../src/presentation/capacity/verdict';
+import { describeNeed, formatNeed, sizingVerdict } from '../../../src/presentation/capacity/verdict';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import { smallDesign } from '../small-design';
@@ -67,7 +67,7 @@ describe('what an answer keeps', () => {
     ['a size that can be ordered', design(['', ''], [8]).replaceAll('64GB', '65400MB'), {}, 'node', '2 nodes of 64 GB'],
   ])('%s', (_, text, choices, kinds, headline) => {
     const { needed } = runToEnd(explainSizing(clusterOf(text), choices));
-    expect([needed.kinds.join(' '), describeNeed(needed).replace(/^.*ou need /, '')]).toEqual([kinds, headline]);
+    expect([needed.kinds.join(' '), formatNeed(clusterOf(text), needed).replace(/^.*ou need /, '')]).toEqual([kinds, headline]);
   }); // prettier-ignore
 
   it('adds nodes to both sites alike, also if one has more racks', () => {
@@ -112,7 +112,7 @@ describe('a failure that is not tested', () => {
 describe('the headline', () => {
   it('names the devices without which no number of nodes is enough', () => {
     const text = design(['devices = ["GPU"]', '', ''], [8], '', 'assigned_devices = ["GPU"]');
-    expect(describeNeed(runToEnd(explainSizing(clusterOf(text))).needed)).toMatch(
+    expect(describeNeed(clusterOf(text), runToEnd(explainSizing(clusterOf(text))))).toMatch(
       /enough without more devices \(GPU\)$/,
     );
   });
@@ -144,15 +144,15 @@ describe('the remarks on an answer', () => {
     ['no ratio that is stated', busy.replace('quorum', 'processor_ratio = 8  quorum'), {}, []],
   ])('name %s', (_, text, choices, expected) => {
     const cluster = clusterOf(text);
-    const { needed, remarks } = runToEnd(explainSizing(cluster, choices));
-    expect(remarksOf(needed, remarks)).toEqual(expected.map((one): unknown => expect.stringMatching(one)));
+    const sizing = runToEnd(explainSizing(cluster, choices));
+    expect(remarksOf(sizing)).toEqual(expected.map((one): unknown => expect.stringMatching(one)));
   }); // prettier-ignore
 });
 
 describe('new nodes', () => {
   it.each([
     [32, 16],
-    [33, 24],
+    [33, 20],
   ])('with growth run a virtual machine of %i processors on %i cores', (processors, cores) => {
     const cluster = clusterOf(design(['', ''], [8], '', `processors = ${processors}`));
     expect(runToEnd(newNodesNeeded(cluster, { growth: 30 }, 64 * sizeUnits.GB)).node.cores).toBe(cores);

@@ -50,7 +50,7 @@ describe('what the loss of a site leaves running today', () => {
       mixed,
       { kinds: ['node'] },
       3,
-      /^After the loss of site Leeds, V0 would stay down/,
+      /^The minimum of 3 nodes has a drawback\. After the loss of site Leeds, V0 would stay down/,
     ],
     [
       'can be completed by an administrator with more nodes',
@@ -61,7 +61,7 @@ describe('what the loss of a site leaves running today', () => {
     ],
   ])('%s', (_, text, choices, count, remark) => {
     const cluster = clusterOf(text);
-    const { needed, remarks } = runToEnd(explainSizing(cluster, choices));
-    expect([needed.count, remarksOf(needed, remarks)[0]]).toEqual([count, expect.stringMatching(remark)]);
+    const sizing = runToEnd(explainSizing(cluster, choices));
+    expect([sizing.needed.count, remarksOf(sizing)[0]]).toEqual([count, expect.stringMatching(remark)]);
   });
 });

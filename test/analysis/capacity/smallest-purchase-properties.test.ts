@@ -12,8 +12,6 @@ import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
 import { hasFixedCases, propertyRuns } from '../../support/property-runs';
 
-const usualCores = [16, 24, 32, 48, 64, 96, 128];
-
 const anyMachine = fc.record({
   gb: fc.constantFrom(8, 24, 48, 100, 180, 300),
   processors: fc.constantFrom(4, 16, 24, 32, 40),
@@ -67,7 +65,7 @@ it('no alternative still passes with the next smaller size of memory, cores or d
           return (answer.count ?? Infinity) <= count && (keepsAll(answer) || !keepsAll(alternative));
         };
         const lessGb = serverMemoryGb.findLast((gb) => gb * sizeUnits.GB < memory);
-        const fewerCores = usualCores.findLast((usual) => usual < cores);
+        const fewerCores = cores > 16 ? cores - 4 : undefined;
         const drives = drivesInEachNode(built) ?? 0;
         const passes = {
           asOffered: passesWith({}),

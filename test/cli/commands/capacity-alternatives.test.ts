@@ -35,9 +35,9 @@ describe('the alternatives of hacluster capacity', () => {
     expect(stdout).toMatch(
       /Alternatives that survive any one node, the fewest cores to license first:\n {2}Nodes +Memory of each/,
     );
-    expect(stdout).toMatch(/\n {2}7 \(your size\) +100 GB +10 +112 {2}memory\n/);
+    expect(stdout).toMatch(/\n {2}7 \(your size\) +100 GB +10 +112\n/);
     const report = await run(['export', design, '--to', 'markdown']);
-    expect(report.stdout).toMatch(/## Alternatives\n[^#]*\| 2 \| 768 GB \| 48 \| 96 \| fewest possible \|/);
+    expect(report.stdout).toMatch(/## Alternatives\n[^#]*\| 2 \| 768 GB \| 48 \| 96 \|/);
   });
 
   it('are each the answer for their size, and give a design that passes check and verify', async () => {
@@ -104,7 +104,10 @@ node B { memory = 256GB }
 ${volume}`;
 
   it('lists the answer beside the row for today’s drives', async () => {
-    const { stdout } = await run([...command, '-'], pooled);
+    const { stdout } = await run(
+      [...command, '-'],
+      pooled.replace('mirror_accelerated_parity', 'two_way_mirror').replace('10580GB', '14TB'),
+    );
     expect(stdout).toMatch(/2 \(today’s size\)[ |]+256 GB[ |]+–[ |]+5 [^]*\(today’s drives\)/);
   });
 

@@ -77,7 +77,7 @@ describe('hacluster capacity', () => {
     ]);
     expect(stdout).toMatch(/with 50% growth \|\n.*\n\| Node \| 4 \|/);
     expect(stdout).toContain(
-      'With 50% growth, you need 4 nodes of 64 GB, 4 cores and 4 drives, and 7.5 TB of storage.',
+      'With 50% growth, your 4 nodes of 64 GB, 4 cores and 4 drives are enough, and the data needs 7.5 TB of storage.',
     );
   });
 
@@ -136,25 +136,25 @@ describe('hacluster capacity', () => {
       'first whether the nodes are enough',
       `${soundDesign}\nnode "HostC" { memory = 8GB }`,
       [],
-      /^You need 2 nodes of 8 GB, .*\nYou have 3 nodes, and the design survives any one node\.\n/,
+      /^Your 3 nodes of 8 GB are enough, .*\nWith them, the design survives any one node\. The minimum is 2 nodes\.\n/,
     ],
     [
       'how many are needed as the cluster places the groups',
       smallDesign(3, ['24', '24', '40']),
       [],
-      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes, and the design does not survive the loss of a node\. You can .*\n\n.*\nWhy not 3\? After the loss of a node/m,
+      /^You need .*, or 4 nodes of 64 GB\.\nYou have 3 nodes, and the design does not survive the loss of a node\. Each node has .*\n\n.*\nWhy not 3\? After the loss of a node/m,
     ],
     [
       'that the nodes are only enough with these owners',
       smallDesign(3, ['24@H1', '24@H1', '40@H2']),
       [],
-      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes: as the roles are placed now, the design survives any one node, but you need 4 if the cluster places the roles itself\. You can .*\n\n.*\nWhy not 3, if the cluster places the roles\?/,
+      /^You need .*, or 4 nodes of 64 GB\.\nYou have 3 nodes: as the roles are placed now, the design survives any one node, but you need 4 if the cluster places the roles itself\. Each node has .*\n\n.*\nWhy not 3, if the cluster places the roles\?/,
     ],
     [
       'that one more node is only enough with these owners',
       smallDesign(2, ['24@H1', '24@H1', '40@H2']),
       [],
-      /^You need 4 nodes of 64 GB\.\nYou have 2 nodes, .*: 3 are enough as the roles are placed now, but you need 4 if the cluster places the roles itself\. You can .*\n\n.*\nWhat is missing today\? .*\nWhy not 3, if/,
+      /^You need .*, or 4 nodes of 64 GB\.\nYou have 2 nodes, .*: 3 are enough as the roles are placed now, but you need 4 if the cluster places the roles itself\. Each node has .*\n\n.*\nWhat is missing today\? .*\nWhy not 3, if/,
     ],
     [
       'that sites, and not the placement, rule out one more node',
@@ -169,13 +169,13 @@ group E { owner = N1  virtual_machine E { memory = 16GB  vhd "C:\\ClusterStorage
       'that one more node is not enough with these owners either',
       smallDesign(2, ['40@H1', '40@H2', '40']),
       [],
-      /^You need 4 nodes of 64 GB\.\nYou have 2 nodes, and the design does not run even without a failure\. You can /,
+      /^You need .*, or 4 nodes of 64 GB\.\nYou have 2 nodes, and the design does not run even without a failure\. Each node has /,
     ],
     [
       'which services are not protected',
       smallDesign(2, ['8@H1'], 'virtual_machine Print { host = H2  memory = 4GB }'),
       [],
-      /^You need 2 nodes .*\n.* any one node, except 1 .* not protected: Print\./,
+      /^Your 2 nodes .*\n.* any one node, except 1 .* not protected: Print\./,
     ],
     [
       'that there is nothing to lose',
@@ -232,19 +232,19 @@ group E { owner = N1  virtual_machine E { memory = 16GB  vhd "C:\\ClusterStorage
         .replace('ratio = 2', 'ratio = 4')
         .replace('4TB  resiliency = three', '25TB  resiliency = nested_two'),
       ['--growth', '100'],
-      /^Why not even 2 nodes with growth\? With 2 nodes of 24 drives, pool POOL has 92 TB beside its reserve, but .* need 100 TB\. V is a nested_two_way_mirror, which allows only two nodes\.$/m,
+      /^Why not even 2 nodes with growth\? With 2 nodes of 24 drives, pool POOL has 92 TB beside its reserve, but .* need 100 TB\. V has nested resiliency, which allows only two nodes\.$/m,
     ],
     [
       'grown storage without an error of rounding',
       sized,
       ['--growth', '20'],
-      /, and 6 TB of storage\.[^]* 6 TB of 4 TB/,
+      / needs 6 TB of storage\.[^]* 6 TB of 4 TB/,
     ],
     [
       'how many nodes a volume needs',
       pooled,
       [],
-      /^You need 4 nodes .*\n.*\n\nWith resiliency = three_way_mirror, 3 nodes would do\. Existing volumes would have to be created again\.\nWhy not 3\? Disk V cannot be a dual_parity: it requires at least 4 servers\.$/m,
+      /^Your 4 nodes .*\n.*\n\nWith resiliency = three_way_mirror, 3 nodes would do\. Existing volumes would have to be created again\.\nWhy not 3\? Disk V cannot be a dual_parity: it requires at least 4 servers\.$/m,
     ],
     [
       'that nodes with a device are missing, not memory',

@@ -70,7 +70,7 @@ describe('hacluster import', () => {
     expect(await next()).toBe(`capacity "${output}"`);
     expect(await next('--hosts', '4', '--host-memory', '96GB')).toBe(`capacity "${output}" --host-memory 96GB`);
     const { stdout } = await run(['capacity', output, '--host-memory', '96GB']);
-    expect(stdout).toMatch(/^You need 2 nodes of 96 GB/);
+    expect(stdout).toMatch(/^Your 4 nodes of 96 GB are enough.*\n.* The minimum is 2 nodes/);
   });
 
   it('leaves out virtual machines, and begins its report with the totals of the others', async () => {

@@ -23,8 +23,8 @@ async function printedBy(args: readonly string[], text: string, stream: OutputSt
 }
 
 describe.each([
-  [['capacity'], /You need \d nodes/, /On today’s nodes/],
-  [['capacity', '--vm-memory', '1GB'], /^On today’s nodes/, /You need/],
+  [['capacity'], /Your \d nodes/, /On today’s nodes/],
+  [['capacity', '--vm-memory', '1GB'], /^On today’s nodes/, /Your \d nodes/],
   [['targets'], /Disaster/, /Then:/],
   [['verify', '--failures', '2'], /does not survive/, /Then:/],
   [['simulate', '--at', '0s fail storage SAN'], /What happens/, /To recover/],

@@ -26,7 +26,7 @@ describe('the answers of Plan Capacity', () => {
   });
 
   it.each<readonly [PlanValues, title: string, state: string]>([
-    [{}, 'You need 3 nodes of 32 GB', 'online'],
+    [{}, 'Your 3 nodes of 32 GB are enough', 'online'],
     [{ newMemory: 64, newCores: 8 }, 'You need 2 nodes of 64 GB and 8 cores', 'online'],
     [{ newMemory: 64 }, 'You need 2 nodes of 64 GB and 16 cores', 'online'],
     [{ newMemory: 128 }, 'You need 2 nodes of 128 GB and 16 cores', 'online'],
@@ -138,14 +138,18 @@ group VM { virtual_machine VM { memory = 8GB  vhd "C:/ClusterStorage/V/os.vhdx" 
     expect(runToEnd(plannerOf('drives = 6  drive_size = 2TB').hosts({})).verdict.state).toBe('online');
   });
 
-  it.each(['drive_size = 2TB', 'drives = 12  drive_size = 2TB'])('are in the headline for %s', (drives) => {
-    expect(runToEnd(plannerOf(drives).hosts({})).verdict.title).toContain('3 nodes of 64 GB and 6 drives');
+  it.each([
+    ['drive_size = 2TB', '3 nodes of 64 GB and 6 drives'],
+    ['drives = 12  drive_size = 2TB', 'The minimum is 3 nodes with 6 drives in each.'],
+  ])('are in the verdict for %s', (drives, expected) => {
+    const { title, detail } = runToEnd(plannerOf(drives).hosts({})).verdict;
+    expect(`${title} ${detail}`).toContain(expected);
   });
 
   it('are enough if only a volume has to be enlarged', () => {
     const design = designOf(pooled('drives = 4  drive_size = 2TB').replace('10TB', '1100GB'));
     const { verdict, remarks } = runToEnd(new CapacityPlanner(design).nodes.hosts({}));
-    expect([verdict.state, remarks[0]]).toEqual(['online', 'To keep 20% free, enlarge V to 1290 GB.']);
+    expect([verdict.state, remarks[0]]).toEqual(['online', 'To keep 20% free, V needs 1.3 TB.']);
   });
 
   it.each<readonly [PlanValues, origin: string, nodes: number, drives: number]>([

@@ -84,8 +84,10 @@ describe('the review of an import', () => {
       const { nodes } = new CapacityPlanner(designOf(result.text));
       for (const size of [{}, { newMemory: 256 }]) {
         const { verdict, form } = runToEnd(nodes.hosts({ ...sizing, ...size }));
-        expect(result.verdict.title).toContain(verdict.title.slice(1));
-        expect(verdict.title).toContain(`ou need ${result.hosts?.count ?? 0} nodes`);
+        const answer = `${result.hosts?.count} nodes of 256 GB and ${result.hosts?.cores} cores`;
+        expect(result.verdict.title).toContain(`ou need ${answer}`);
+        expect([`You need ${answer}`, `Your ${answer} are enough`]).toContain(verdict.title);
+        expect(verdict.detail).not.toContain('The minimum');
         expect(form.tolerances).toEqual(result.form?.tolerances);
       }
     },

@@ -105,6 +105,7 @@ function reasonToLeaveOut(row: InventoryRow<'machines'>, memory: number | undefi
   if (/^(?:host|hypervisor|esxi?(?: host)?)$/i.test(row.text('serverType') ?? '')) return 'hosts';
   const isLost = /^(?:inaccessible|orphaned|invalid)$/i.test(row.text('connection') ?? '');
   if (isLost && memory === undefined) return 'inaccessible virtual machines without memory';
+  if (/^NTNX-.+-CVM$/i.test(row.text('name') ?? '')) return 'Nutanix controller VMs';
   const isAgent = /^vCLS\b/i.test(row.text('name') ?? '') || /(?:^|\/)vCLS$/i.test(row.text('folder') ?? '');
   return isAgent ? 'vCLS agents' : undefined;
 }

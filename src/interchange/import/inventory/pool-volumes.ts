@@ -2,23 +2,28 @@
 import { sumBy } from '../../../util/arrays';
 import type { InventoryMachine } from './elements';
 
-function storageOf({ disks, unlistedStorage = 0 }: InventoryMachine): number {
+export function storageOf({ disks, unlistedStorage = 0 }: InventoryMachine): number {
   return unlistedStorage + sumBy(disks, ({ size }) => size);
 }
 
 /** Returns the volume of each virtual machine. The largest goes first, each to the volume that holds the least. */
-export function spreadOverVolumes(
-  machines: readonly InventoryMachine[],
+export function spreadOverVolumes<Machine>(
+  machines: readonly Machine[],
   names: readonly string[],
-): ReadonlyMap<InventoryMachine, string> {
+  bytesOf: (machine: Machine) => number,
+): ReadonlyMap<Machine, string> {
   const volumes = names.map((name) => ({ name, bytes: 0, machines: 0 }));
-  const chosen = new Map<InventoryMachine, string>();
-  for (const machine of machines.toSorted((left, right) => storageOf(right) - storageOf(left))) {
+  const chosen = new Map<Machine, string>();
+  for (const machine of machines.toSorted((left, right) => bytesOf(right) - bytesOf(left))) {
     const [emptiest] = volumes.toSorted((left, right) => left.bytes - right.bytes || left.machines - right.machines);
     if (!emptiest) break;
-    emptiest.bytes += storageOf(machine);
+    emptiest.bytes += bytesOf(machine);
     emptiest.machines += 1;
     chosen.set(machine, emptiest.name);
   }
   return chosen;
+}
+
+export function poolVolumeNames(nodes: number): readonly string[] {
+  return Array.from({ length: nodes }, (_, index) => `Volume${index + 1}`);
 }

@@ -14,7 +14,7 @@ import type { NewStorageKind } from '../new-storage';
 import type { ImportReport } from '../remark';
 import { hostFinder } from './choice';
 import type { Datastore, Inventory, InventoryDisk, InventoryMachine } from './elements';
-import { spreadOverVolumes } from './pool-volumes';
+import { poolVolumeNames, spreadOverVolumes, storageOf } from './pool-volumes';
 
 const megabyte = 1024 ** 2;
 
@@ -29,7 +29,7 @@ export function folderName(name: string): string {
   return name.replace(/[<>:"/\\|?*\p{Cc}]/gu, '_').replace(/[. ]+$/, '');
 }
 
-function volumePath(datastore: string): string {
+export function volumePath(datastore: string): string {
   return `C:\\ClusterStorage\\${folderName(datastore)}`;
 }
 
@@ -112,8 +112,8 @@ export class InventoryStorage {
     const nodes = Math.max(1, newHosts?.count ?? inventory.hosts.length);
     this.#storage = isPool ? 'Pool' : 'Storage';
     this.#resiliency = isPool && supportsNesting(version, nodes) ? 'nested_two_way_mirror' : undefined;
-    this.#poolVolumes = isPool ? Array.from({ length: nodes }, (_, index) => `Volume${index + 1}`) : [];
-    this.#poolVolumeOf = spreadOverVolumes(isPool ? inventory.machines : [], this.#poolVolumes);
+    this.#poolVolumes = isPool ? poolVolumeNames(nodes) : [];
+    this.#poolVolumeOf = spreadOverVolumes(isPool ? inventory.machines : [], this.#poolVolumes, storageOf);
   }
 
   /** Returns the `vhd` and `passthrough_disk` blocks of a virtual machine. `name` and `folder` are unique in the design. */

@@ -1,0 +1,99 @@
+/** Judges the nodes that a design has by the same test as new ones, and finds the least that they lack. */
+import type { Cluster } from '../../model/cluster';
+import { bytesPerMb, mbPerGb, serverMemoryGb, soldMemoryMb } from '../../model/memory';
+import { distinct } from '../../util/arrays';
+import type { Progress } from '../progress';
+import { hasEqualNodes, withMinMemory } from './equal-nodes';
+import { hostsNeeded, lacksMemory, limitingFactorOf, type HostsNeeded, type SizingRequest } from './hosts-needed';
+import { mustKeep } from './lost-targets';
+import { hasTodaysHardware } from './node-counts';
+import { keepsAll } from './purchase';
+import { processorSupply } from './resources';
+import type { Tolerance } from './tolerance';
+import { isLoadKnown } from './uncounted';
+
+/**
+ * Returns today's nodes with the least usual memory that is enough, and with more drives if they need these too.
+ * Undefined if `needed` adds no node to them, or if memory does not help.
+ */
+function* findUpgrade(
+  cluster: Cluster,
+  needed: HostsNeeded,
+  tolerance: Tolerance,
+): Generator<Progress, HostsNeeded | undefined, undefined> {
+  const { node, totals } = needed;
+  const count = cluster.nodes.all.length;
+  const addsNodes = (needed.count ?? Infinity) > count;
+  const hasProcessors = (processorSupply(cluster, needed)?.virtual ?? Infinity) >= totals.processors;
+  const isShort = addsNodes || (node.own !== undefined && !keepsAll(needed));
+  if (!isShort || !hasProcessors || count <= needed.failures || !isLoadKnown(cluster)) return undefined;
+  const ownMb = needed.built.nodes.all.map(({ values }) => soldMemoryMb((values.memory ?? 0) / bytesPerMb));
+  const sizesMb = distinct([...ownMb, ...serverMemoryGb.map((gb) => gb * mbPerGb)])
+    .filter((mb) => mb > Math.min(...ownMb))
+    .toSorted((left, right) => left - right);
+  for (const minMemory of sizesMb.map((mb) => mb * bytesPerMb)) {
+    const larger = { ...withMinMemory(node, minMemory), own: node.own && { ...node.own, minMemory } };
+    const requirements = { ...needed, ...tolerance, node: larger, keepsNodes: true };
+    if (yield* lacksMemory(cluster, requirements, count)) continue;
+    const upgrade = yield* hostsNeeded(cluster, requirements);
+    if (keepsAll(upgrade)) return upgrade;
+    if (!upgrade.preempts && limitingFactorOf(upgrade) !== 'memory') break;
+  }
+  return undefined;
+}
+
+/** The ways to have enough nodes. */
+export interface NodeOptions {
+  /** The fewest nodes of one size, or the unequal nodes of the design with the fewest further ones. */
+  readonly needed: HostsNeeded;
+  /** The nodes of the design, if their number, memory and cores are enough. They can still lack drives or a witness. */
+  readonly today: HostsNeeded | undefined;
+  /** Today's nodes with more memory, if that avoids the further nodes of `needed`. */
+  readonly upgrade: HostsNeeded | undefined;
+}
+
+/** More nodes do not always place the roles better, so today's are verified even if fewer are enough. */
+function* verifyToday(
+  cluster: Cluster,
+  request: SizingRequest,
+  needed: HostsNeeded,
+): Generator<Progress, HostsNeeded | undefined, undefined> {
+  const { count = Infinity, built } = needed;
+  if (count > cluster.nodes.all.length) return undefined;
+  const keepsDrives = cluster.storages.all.every(
+    ({ key, values: { drives = 0 } }) => drives <= (built.storages.get(key)?.values.drives ?? 0),
+  );
+  if (count === cluster.nodes.all.length && keepsDrives) return needed;
+  const today = yield* hostsNeeded(cluster, { ...request, keepsNodes: true });
+  return today.count === undefined ? undefined : today;
+}
+
+/** Unequal nodes are only made equal if a size is chosen, or if further nodes do not help. */
+export function* findNodeOptions(
+  cluster: Cluster,
+  request: SizingRequest,
+  tolerance: Tolerance,
+): Generator<Progress, NodeOptions, undefined> {
+  const areEqual = hasEqualNodes(cluster);
+  const own = areEqual ? undefined : request.ownSizes;
+  const needed = yield* hostsNeeded(cluster, own ? { ...request, node: { ...request.node, own } } : request);
+  if (!hasTodaysHardware(cluster, needed)) return { needed, today: undefined, upgrade: undefined };
+  if (own && !keepsAsked(needed, tolerance)) {
+    const equal = yield* hostsNeeded(cluster, request);
+    if (needed.count === undefined || keepsAsked(equal, tolerance))
+      return { needed: equal, today: undefined, upgrade: yield* findUpgrade(cluster, needed, tolerance) };
+  }
+  const today = areEqual || own ? yield* verifyToday(cluster, request, needed) : undefined;
+  return { needed, today, upgrade: today ? undefined : yield* findUpgrade(cluster, needed, tolerance) };
+}
+
+/** Like `keepsAll`, but only for the losses and targets that the nodes are counted for. */
+function keepsAsked({ count, kept, targets, lostTargets }: HostsNeeded, asked: Tolerance): boolean {
+  const losesTarget = targets !== undefined && lostTargets.some((target) => mustKeep(targets, target));
+  return count !== undefined && kept?.length === asked.kept?.length && !losesTarget;
+}
+
+/** More memory counts as a smaller purchase than a further node, which also needs licenses. */
+export function smallestPurchase({ today, upgrade, needed }: NodeOptions): HostsNeeded {
+  return today ?? upgrade ?? needed;
+}

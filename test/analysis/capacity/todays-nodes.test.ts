@@ -1,0 +1,137 @@
+import { describe, expect, it } from 'vitest';
+import { sizeCluster } from '../../../src/analysis/capacity/sizing';
+import { sizeUnits } from '../../../src/language/schema/units';
+import { NodesPlanner } from '../../../src/server/features/alternatives';
+import { runToEnd } from '../../../src/util/slices';
+import { run } from '../../cli/run';
+import { clusterOf, designOf } from '../../support/design';
+
+/** Three nodes of 128 GB and 10 cores, each with one virtual machine. */
+function designWith(machine: string): string {
+  const nodes = [1, 2, 3].map(
+    (number) => `node N${number} { memory = 128GB  memory_reserve = 8GB  cores = 10 }
+group V${number} { virtual_machine V${number} { ${machine} } }`,
+  );
+  return ['cluster C { processors_per_core = 2  quorum { witness = "cloud" } }', ...nodes].join('\n');
+}
+
+describe('more memory in today’s nodes', () => {
+  it.each([
+    ['memory = 50GB', 3, undefined],
+    ['memory = 80GB', 4, 192],
+    ['memory = 100GB', 4, 256],
+    ['memory = 150GB', undefined, 384],
+    ['memory = 80GB  processors = 16', 4, undefined],
+  ])('for %s, in place of %s nodes, is %s GB', (machine, count, gb) => {
+    const { needed, upgrade } = runToEnd(sizeCluster(clusterOf(designWith(machine))));
+    expect([needed.count, upgrade && upgrade.node.memory / sizeUnits.GB]).toEqual([count, gb]);
+  });
+
+  const text = designWith('memory = 80GB');
+
+  it.each([
+    [['capacity'], /^You need 192 GB of memory in each of your 3 nodes, or 4 nodes of 128 GB and 10 cores\./],
+    [
+      ['export', '--to', 'markdown'],
+      /Each node has 128 GB of memory, and needs 192 GB .* you need 4 nodes [^#]*\| Node \| 3 \| 192 GB/,
+    ],
+  ])('comes before further nodes in %j', async (command, expected) => {
+    expect((await run([...command, '-'], text)).stdout).toMatch(expected);
+  });
+
+  it('is ordered if no number of today’s nodes is enough', async () => {
+    const { stdout } = await run(['export', '--to', 'markdown', '-'], designWith('memory = 150GB'));
+    expect(stdout).toContain('| Node | 3 | 384 GB of memory, 10 cores |');
+  });
+
+  it('can be selected and written into the design', () => {
+    const planner = new NodesPlanner(designOf(text));
+    expect(runToEnd(planner.alternatives({})).rows).toContainEqual(expect.objectContaining({ origin: 'upgrade' }));
+    expect(runToEnd(planner.change({ keepsNodes: true }))).toMatchObject({
+      summary: 'The design now has 3 nodes of 192 GB and 10 cores.',
+    });
+  });
+});
+
+function machines(count: number, values: string): string {
+  return Array.from({ length: count }, (_, at) => `group V${at} { virtual_machine V${at} { ${values} } }`).join('\n');
+}
+
+describe('unequal nodes', () => {
+  const unequal = (machine: string): string => `cluster C { processors_per_core = 2  quorum { witness = "cloud" } }
+defaults { node { memory = 64GB  memory_reserve = 8GB  cores = 8 } }
+node A
+node B
+node Large { memory = 192GB  cores = 16 }
+${machines(6, machine)}`;
+
+  // prettier-ignore
+  it.each([
+    ['memory = 16GB', 'Your 3 nodes are enough', ['2 | 64 GB', '1 | 192 GB'], 2],
+    ['memory = 24GB', 'You need 96 GB of memory in each of A and B, or 1 more node of 192 GB and 16 cores', ['2 | 96 GB', '1 | 192 GB'], 2],
+    ['memory = 16GB  processors = 6', 'You need 1 more node of 192 GB and 16 cores', ['2 | 64 GB', '2 | 192 GB'], 3],
+  ])('with %s: %s', async (machine, title, ordered, equalCount) => {
+    const text = unequal(machine);
+    expect(runToEnd(new NodesPlanner(designOf(text)).hosts({})).verdict.title).toBe(title);
+    const report = await run(['export', '--to', 'markdown', '-'], text);
+    expect(report.stdout.match(/(?<=^\| Node \| )\d \| \d+ GB/gm)).toEqual(ordered);
+    const json = await run(['capacity', '-', '--format', 'json'], text);
+    expect(JSON.parse(json.stdout)).toMatchObject({ hosts_needed: equalCount, todays_hosts_enough: title.endsWith('enough') });
+  });
+
+  it.each([
+    [{}, 'The design now has 2 nodes of 64 GB and 8 cores, and 2 nodes of 192 GB and 16 cores.'],
+    [{ keepsNodes: true }, 'The design now has 2 nodes of 96 GB and 8 cores, and 1 node of 192 GB and 16 cores.'],
+  ])('stay unequal when the row %j is used', (values, summary) => {
+    const change = runToEnd(new NodesPlanner(designOf(unequal('memory = 24GB'))).change(values));
+    expect(change).toMatchObject({ summary: expect.stringContaining(summary) as string });
+  });
+});
+
+describe('two nodes with a pool', () => {
+  const pooled = (pool: string, disk: string, count: number): string => `cluster C { quorum { witness = "cloud" } }
+node A { memory = 64GB }
+node B { memory = 64GB }
+storage Pool { kind = storage_spaces_direct  ${pool} }
+disk D { storage = Pool  ${disk}  shared_volume = true  volume "C:/ClusterStorage/D" }
+${machines(count, 'memory = 20GB')}`;
+
+  it.each([
+    ['two_way_mirror', 3],
+    ['nested_two_way_mirror', undefined],
+    ['mirror_accelerated_parity', undefined],
+  ])('and a %s grow to %s nodes', (resiliency, count) => {
+    expect(runToEnd(sizeCluster(clusterOf(pooled('', `resiliency = ${resiliency}`, 4)))).needed.count).toBe(count);
+  });
+
+  it.each([
+    ['7152GB', 7],
+    ['7.68TB', 7],
+    ['7680GB', 7],
+    ['7.7TB', 6],
+  ])('and drives of %s need %s in each node', (size, drives) => {
+    const { built } = runToEnd(sizeCluster(clusterOf(pooled(`drive_size = ${size}`, 'size = 37TB', 1)))).needed;
+    expect(built.storages.all[0]?.values.drives).toBe(drives);
+  });
+});
+
+describe('the alternatives', () => {
+  const start = 'cluster C { processors_per_core = 4  quorum { witness = "cloud" } }\n';
+
+  it.each([
+    [18, []],
+    [22, ['20']],
+  ])('to two nodes of %i cores have %j', (cores, expected) => {
+    const text = `${start}defaults { node { memory = 64GB  cores = ${cores} } }\nnode A\nnode B\n${machines(9, 'memory = 4GB  processors = 8')}`;
+    const { rows } = runToEnd(new NodesPlanner(designOf(text)).alternatives({}));
+    expect(rows.filter(({ origin }) => origin === 'usual').map((row) => row.cores)).toEqual(expected);
+  });
+
+  it.each([
+    [100, /^SQL \(100 GB\) decides the memory of \d nodes\./],
+    [4, /^$/],
+  ])('name a virtual machine of %i GB if it decides their memory', (gb, note) => {
+    const text = `${start}${machines(17, 'memory = 4GB  processors = 8')}\ngroup SQL { virtual_machine SQL { memory = ${gb}GB } }`;
+    expect(runToEnd(new NodesPlanner(designOf(text)).alternatives({})).note).toMatch(note);
+  });
+});
