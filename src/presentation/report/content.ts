@@ -70,11 +70,7 @@ function chaptersOf(source: ReportSource): readonly ReportSection[] {
   const hasNodes = cluster.nodes.all.length > 0;
   const limit = describeSitesLimit(cluster);
   return [
-    ...chapter(
-      'Design',
-      designSections(cluster, failures),
-      'This chapter shows the design as it is today, before any growth.',
-    ),
+    ...chapter('Design', designSections(cluster, failures), 'This chapter shows the design before any growth.'),
     ...chapter('Failures', [
       ...(failures.targets && hasNodes ? [failuresSection(design, failures, recovery)] : []),
       ...present(failures.targets && missedTargetsSection(cluster, failures.targets)),
@@ -110,7 +106,8 @@ function firstPageQuestions({
   questions = [],
   sizing,
 }: ReportSource): readonly ListedQuestion[] {
-  const ofOrder = sizing && (sizing.needed.count ?? 0) >= cluster.nodes.all.length ? sizing.questions : undefined;
+  const ofOrder =
+    sizing && ((sizing.upgrade ?? sizing.needed).count ?? 0) >= cluster.nodes.all.length ? sizing.questions : undefined;
   return [...questionViews(cluster, [...questions, ...(ofOrder ?? [])]), ...factQuestions(cluster, failures.targets)];
 }
 
