@@ -218,6 +218,7 @@ export const moveFailureTexts: Readonly<Record<MoveFailure, readonly [word: stri
   no_domain: ['no domain', 'no domain controller is available'],
   other_processors: ['processors', 'the node has processors of another manufacturer or generation'],
   refused: ['refused', 'the cluster refuses the live migration'],
+  disk_outside_role: ['no disk', 'its role has no disk, and the unused disk that can hold its data stays behind'],
 };
 
 const failures = Object.entries(moveFailureTexts).map(([why, [word, reason]]) => [

@@ -15,6 +15,7 @@ import { simulate } from '../../simulation/simulate';
 import { actionPhrase } from '../failures/faults';
 import { downReasonOf, type DownReason } from '../failures/reasons';
 import { stateAtStart } from '../failures/simulator';
+import { disksOutsideInstances, instancesWithoutStorage } from '../failures/unknown-databases';
 import { disksWithForeignFiles, ungroupedDisksInUse } from '../placement/disks';
 import { groupMemoryMb, isMachineRunning, ownerIn, placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
@@ -23,7 +24,7 @@ import { nodeShape, groupShapes } from './shapes';
 type NotOfRole = 'not_clustered' | 'guest_quorum' | 'too_few_hosts';
 
 /** Why a move fails. `refused`: the cluster does not begin it, for a reason that only its event names. */
-export type MoveFailure = Exclude<DownReason, NotOfRole> | 'other_processors' | 'refused';
+export type MoveFailure = Exclude<DownReason, NotOfRole> | 'other_processors' | 'disk_outside_role' | 'refused';
 
 /** A planned move of a group to a node that may own it, and whether it starts there. */
 export interface MoveTest {
@@ -155,10 +156,16 @@ function outcomeIn(run: Run, move: Pick<Move, 'group' | 'to'>): MoveFailure | un
   return (isThere ? undefined : refusalIn(run, move)) ?? (obstacle ? failureOf(obstacle.why) : 'refused');
 }
 
+/** The move of a role counts as failed if its data can be on a disk that stays behind. No run knows of that disk. */
+function assumedFailures(cluster: Cluster): ReadonlyMap<Group | undefined, MoveFailure> {
+  const instances = disksOutsideInstances(cluster).length > 0 ? instancesWithoutStorage(cluster) : [];
+  return new Map(instances.map(([, { group }]) => [group, 'disk_outside_role']));
+}
+
 /** Tries one move from the start of a run; returns the run and its result. */
 export function tryMove(cluster: Cluster, group: Group, to: ClusterNode): { readonly run: Run } & MoveTest {
   const run = runMove(cluster, { group, to });
-  return { group, to, run, why: outcomeIn(run, { group, to }) };
+  return { group, to, run, why: outcomeIn(run, { group, to }) ?? assumedFailures(cluster).get(group) };
 }
 
 /**
@@ -209,6 +216,7 @@ export function planMoves(cluster: Cluster, reuseEquivalent = true): MovePlan {
   const homes = homesIn(cluster, atRest);
   const moves = movesOf(cluster, homes);
   const signatureOf = createSigner(cluster, atRest);
+  const assumed = assumedFailures(cluster);
   return {
     total: moves.length,
     homes,
@@ -219,7 +227,12 @@ export function planMoves(cluster: Cluster, reuseEquivalent = true): MovePlan {
         const before = known.get(signature);
         const outcome = before ?? { why: outcomeIn(runMove(cluster, move), move) };
         known.set(signature, outcome);
-        yield { group: move.group, to: move.to, why: outcome.why, isRun: before === undefined };
+        yield {
+          group: move.group,
+          to: move.to,
+          why: outcome.why ?? assumed.get(move.group),
+          isRun: before === undefined,
+        };
       }
     },
   };

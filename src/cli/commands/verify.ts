@@ -3,7 +3,6 @@
 import { blamedReason } from '../../analysis/failures/losses';
 import { servicesOf } from '../../analysis/failures/services';
 import { FailureSimulator } from '../../analysis/failures/simulator';
-import { disksOutsideInstances, instancesWithoutStorage } from '../../analysis/failures/unknown-databases';
 import { tryMoves } from '../../analysis/moves/moves';
 import { verificationQuestions } from '../../analysis/questions/survival';
 import { verificationTrial, type VerifiedCluster } from '../../analysis/remedies/trials/verification';
@@ -124,14 +123,6 @@ function whyStrictFails(cluster: Cluster, verification: Verification, moves: num
   return startWarnings(cluster).length > 0 ? 'a role may be unable to start' : undefined;
 }
 
-/** A move that succeeds proves nothing if the role may leave its disk behind. */
-function testedMoves(cluster: Cluster, onProgress: OnProgress): Verified['moves'] {
-  const instances = disksOutsideInstances(cluster).length > 0 ? instancesWithoutStorage(cluster) : [];
-  const untested = new Set(instances.map(([, { group }]) => group));
-  const moves = runWithProgress(tryMoves(cluster), 'Moves', onProgress);
-  return moves.filter(({ group, why }) => why !== undefined || !untested.has(group));
-}
-
 function verify(cluster: Cluster, call: VerifyCall, onProgress: OnProgress): Verified {
   const { failures, kinds, ordered } = call;
   const simulator = new FailureSimulator(cluster);
@@ -141,7 +132,7 @@ function verify(cluster: Cluster, call: VerifyCall, onProgress: OnProgress): Ver
     ordered ? 'Sequences of failures' : 'Combinations of failures',
     onProgress,
   );
-  const moves = call.moves ? testedMoves(cluster, onProgress) : undefined;
+  const moves = call.moves ? runWithProgress(tryMoves(cluster), 'Moves', onProgress) : undefined;
   const questions = questionViews(
     cluster,
     runWithProgress(verificationQuestions(cluster, verification), 'Open questions', onProgress),

@@ -170,6 +170,6 @@ describe('the daily check', () => {
       `defaults { node { memory = 64GB } }\n${design}`,
     );
     expect([status, stdout.includes('a disk that nothing else uses (Spare)')]).toEqual([expected, expected === 1]);
-    expect(stdout.includes('2 moves tested')).toBe(expected === 0);
+    expect(stdout.includes('2 moves tested, 0 failed')).toBe(expected === 0);
   });
 });
