@@ -9,6 +9,7 @@ import {
   type VirtualMachine,
   type VirtualMachineConfiguration,
 } from '../../model/elements';
+import { disksAbove } from '../../model/paths';
 import { nearest } from '../../util/text';
 import type { Checked } from '../facts/types';
 import { dependencyRequires, dependencyTermsOf } from './dependencies';
@@ -87,10 +88,12 @@ export function ownResources(design: Checked, group: Group, machine: VirtualMach
   return isShared || isBound || !parts.some(isConfiguration) ? undefined : own;
 }
 
-/** Returns the keys of the dependencies of a resource, of the disks with its files, and of its pass-through disks. */
+/** Returns the keys of the dependencies of a resource, of the disks on the paths of its files, and of its pass-through disks. */
 function keysUsedBy(design: Checked, resource: Resource): ReadonlySet<string> {
   const files = filesOfResource(design, resource).flatMap(({ resolution }) =>
-    resolution.kind === 'volume' ? [resolution.disk.key] : [],
+    resolution.kind === 'volume'
+      ? [resolution.disk, ...disksAbove(design.cluster, resolution)].map(({ key }) => key)
+      : [],
   );
   const handed = isVirtualMachine(resource) ? resource.passthroughDisks.map(({ disk }) => disk.key) : [];
   return new Set([...dependencyTermsOf(resource.values.depends_on).map(({ key }) => key), ...files, ...handed]);

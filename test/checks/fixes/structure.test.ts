@@ -1,6 +1,6 @@
 /** Fixes keep what the place of a block says, and advice does not lead to a word with another meaning. */
 import { expect, it } from 'vitest';
-import { errorsOf, fixText } from '../support';
+import { errorsOf, findingOf, fixText } from '../support';
 import { design } from './typed-design';
 
 /** `|` is a line break. */
@@ -80,4 +80,13 @@ it.each([
   const text = designWith(typed);
   expect(errorsOf(text).join()).toContain(advice);
   expect(fixText(text).text).toBe(text);
+});
+
+it('does not separate a virtual machine from the disk that holds its mount point', () => {
+  const machineOn = (name: string, folder: string): string =>
+    `virtual_machine ${name} { memory = 1GB  vhd "${folder}/${name}.vhdx" }`;
+  const text = designWith(
+    `disk Sub { storage = SAN  volume "F:/Sub" }|group A {|  ${machineOn('A', 'F:')}|  ${machineOn('B', 'F:/Sub')}|}`,
+  );
+  expect(findingOf(text, 'storage/moves-together').finding.fixes).toEqual([]);
 });

@@ -6,7 +6,7 @@ import type { Disk } from '../../../model/elements';
 import { freeSpaceOf, volumeSizeFor } from '../../../model/free-space';
 import { bytesPerMb, formatMemory } from '../../../model/memory';
 import type { PathValue } from '../../../model/values';
-import { ofEach, sum, sumBy } from '../../../util/arrays';
+import { groupBy, ofEach, sum, sumBy } from '../../../util/arrays';
 import { setAttribute } from '../../edits/text';
 import { changeUnit, unitFactor } from '../../edits/value-fixes';
 import type { Checked } from '../../facts/types';
@@ -55,9 +55,10 @@ function filesOn({ facts }: Checked, { key }: Disk): readonly StoredFile[] {
   ];
 }
 
-/** Several virtual machines can share a file. */
+/** Several virtual machines can share a file. Not each of them has to state its size. */
 function distinctFiles(files: readonly StoredFile[]): readonly StoredFile[] {
-  return [...new Map(files.map((vhd) => [vhd.path.text.toLowerCase(), vhd])).values()];
+  const byPath = groupBy(files, ({ path }) => path.text.toLowerCase());
+  return Array.from(byPath.values(), (same) => same.findLast(({ size }) => size !== undefined) ?? same[0]);
 }
 
 /** Returns the size that a disk needs for its files, the saved memory and its free space. */
