@@ -10,7 +10,7 @@ const plainSetting = { cost: 'setting' } as const;
 const witness = { cost: 'setting', series: 'quorum' } as const;
 const cabling = { cost: 'hardware', price: 'That needs cables and free ports.' } as const;
 const relocation = { cost: 'hardware', price: 'The hardware has to move there.', mustStay: true } as const;
-const movedFiles = { cost: 'setting', price: 'The files have to be moved there first.', mustStay: true } as const;
+const movedFiles = { cost: 'setting', price: 'The files have to be at the new path first.', mustStay: true } as const;
 
 /**
  * By `block.attribute`, by attribute, or by the keyword of a new block. A fix that changes anything else is not a remedy:

@@ -19,7 +19,7 @@ export interface RemedyTrial<Answer> {
   readonly passes: (answer: Answer) => boolean;
   /** Counts what is wrong in an answer, the gravest first. */
   readonly problemsOf: (answer: Answer) => readonly number[];
-  /** Names the services and applications that make an answer red. */
+  /** Names the services and applications that make an answer red, or whose result is unknown. */
   readonly failingNames: (answer: Answer) => readonly string[];
   readonly failuresOf: (cluster: Cluster, answer: Answer) => Failures;
   /** Checks whether something has become worse that no gain makes up for. */

@@ -101,7 +101,7 @@ export const targetsTrial: RemedyTrial<TargetsVerdict> = {
       statuses.filter((status) => status === 'unknown').length,
     ];
   },
-  failingNames: ({ results }) => results.filter(({ status }) => isMissed(status)).map(({ holder }) => holder.name),
+  failingNames: ({ results }) => results.filter(({ status }) => status !== 'met').map(({ holder }) => holder.name),
   failuresOf,
   hasDrawback: (before, after) => {
     const changed = byKey(after);
