@@ -43,7 +43,7 @@ export interface PlanReason {
 }
 
 /** What the button beside an assumption or a single point of failure can do. */
-export const assumptionActions = ['setSite', 'acceptPoint', 'goToText'] as const;
+export const assumptionActions = ['setSite', 'addSwitches', 'acceptPoint', 'goToText'] as const;
 
 /** The button beside an assumption, and the element that it is for. */
 export interface AssumptionFix {

@@ -78,8 +78,7 @@ export interface ToleranceFact {
   readonly causes: readonly string[];
   /** The cell of the table that simulates it; null if there is none. */
   readonly cell: ToleranceCellAt | null;
-  /** Applies a fix of the finding about it. */
-  readonly fix: AssumptionFix | null;
+  readonly fixes: readonly AssumptionFix[];
 }
 
 /** The sentence that opens a view. `state` is that of its glyph. */

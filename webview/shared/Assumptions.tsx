@@ -13,6 +13,7 @@ export const FixAssumption = createContext<((fix: AssumptionFix) => void) | unde
 
 const labels: Readonly<Record<AssumptionFix['action'], string>> = {
   setSite: 'Set Site…',
+  addSwitches: 'Add Two Switches',
   acceptPoint: 'Accept the Risk',
   goToText: 'Go to Text',
 };

@@ -14,7 +14,7 @@ interface FactProps extends Pick<TableProps, 'send'> {
   readonly isOpen: boolean;
 }
 
-function Fact({ fact: { name, text, causes, cell, fix }, isOpen, send }: FactProps): VNode {
+function Fact({ fact: { name, text, causes, cell, fixes }, isOpen, send }: FactProps): VNode {
   return (
     <details class="fact" open={isOpen}>
       <summary>
@@ -25,10 +25,12 @@ function Fact({ fact: { name, text, causes, cell, fix }, isOpen, send }: FactPro
         {causes.map((cause) => (
           <li key={cause}>{cause}</li>
         ))}
-        {(cell ?? fix) && (
+        {(cell !== null || fixes.length > 0) && (
           <li class="fact-actions">
             {cell && <LinkButton onClick={() => send({ type: 'simulate', ...cell })}>Step Through</LinkButton>}
-            {fix && <FixButton fix={fix} />}
+            {fixes.map((fix) => (
+              <FixButton key={fix.action} fix={fix} />
+            ))}
           </li>
         )}
       </ul>
@@ -40,7 +42,7 @@ function Fact({ fact: { name, text, causes, cell, fix }, isOpen, send }: FactPro
 export function SinglePoints({ table, send }: TableProps): VNode | null {
   const { title, facts, note } = table.singlePoints;
   if (title === '') return null;
-  const open = facts.find(({ fix }) => fix !== null);
+  const open = facts.find(({ fixes }) => fixes.length > 0);
   const rows = facts.map((fact, index) => (
     <Fact key={`${index} ${fact.name}`} fact={fact} isOpen={fact === open} send={send} />
   ));

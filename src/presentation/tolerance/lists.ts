@@ -6,7 +6,9 @@ import { describeDown, outcomeRow } from '../../analysis/failures/wording';
 import { singlePointAdvice } from '../../analysis/rules/design/single-point-of-failure';
 import { allEffectsOf, servicesDown, type TableOutcome } from '../../analysis/tolerance/effects';
 import { partsOfPoints, singlePointsAmong } from '../../analysis/tolerance/single-faults';
+import { hasAdapters } from '../../model/cabling';
 import type { AvailabilityView } from '../../protocol/availability';
+import type { AssumptionFix } from '../../protocol/pages';
 import type { ToleranceFact, ToleranceList, ToleranceVerdict } from '../../protocol/tolerance';
 import { present } from '../../util/arrays';
 import { formatCount, formatNumber } from '../../util/text';
@@ -31,7 +33,7 @@ function singlePointsIn({ cluster, found }: ToleranceResults): readonly SinglePo
     .sort(worstFirst);
 }
 
-const cablingAdvice = 'Describe its cabling with “Add Two Switches”, so that each switch and adapter fails alone.';
+const cablingAdvice = 'Describe its cabling, so that each switch and adapter fails alone.';
 
 function pointFact(results: ToleranceResults, { columns }: TableGrouping, point: SinglePoint): ToleranceFact {
   const { cluster, plan } = results;
@@ -40,18 +42,21 @@ function pointFact(results: ToleranceResults, { columns }: TableGrouping, point:
   const column = first && columns.find((one) => one.includes(first.service.position));
   const advice = singlePointAdvice(cluster, fault, lost);
   const isAccepted = results.isAccepted(fault);
-  const action = advice === undefined || isAccepted ? undefined : 'acceptPoint';
+  const isUncabled = fault.kind === 'network' && !isCabledNetwork(cluster, fault);
+  const actions: AssumptionFix['action'][] = [];
+  if (isUncabled && !hasAdapters(cluster) && cluster.switches.all.length === 0) actions.push('addSwitches');
+  if (advice !== undefined && !isAccepted) actions.push('acceptPoint');
   return {
     name: fault.kind === 'link' ? faultLabel(cluster, fault) : fault.name,
     text: `${outcomeRow(point, plan.services.length)}${isAccepted ? ' · accepted' : ''}`,
     causes: first
       ? [
           `After the loss of ${formatFault(fault)}${parts && ` ${parts}`}, ${describeDown([first.service], lost)}: ${describeReason([first])}.`,
-          ...present(fault.kind === 'network' && !isCabledNetwork(cluster, fault) ? cablingAdvice : advice),
+          ...present(isUncabled ? cablingAdvice : advice),
         ]
       : present(advice),
     cell: column ? { row: id, column: `${column[0] ?? ''}` } : null,
-    fix: action ? { action, kind: fault.kind, name: fault.name } : null,
+    fixes: actions.map((action) => ({ action, kind: fault.kind, name: fault.name })),
   };
 }
 

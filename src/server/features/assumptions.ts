@@ -2,6 +2,7 @@
 import { placeOfSetting } from '../../analysis/failures/settings';
 import { elementOfLinkFindings, singlePointCode } from '../../analysis/rules/design/single-point-of-failure';
 import { siteFixes } from '../../analysis/rules/design/site-missing';
+import { addSwitches } from '../../checks/edits/add-switches';
 import { blockHeaderOf, type Finding, type Fix, type Place } from '../../language/declaration';
 import { collectionOfKind } from '../../model/kinds';
 import { settingOfLink } from '../../presentation/settings';
@@ -36,6 +37,11 @@ function offerOf({ design, findings }: Analysis, fix: AssumptionFix): Offer | un
   const element = known ? collectionOfKind(cluster, known).get(name.toLowerCase()) : (ofLink ?? cluster.settings);
   if (!element) return undefined;
   const place = blockHeaderOf(element);
+  if (action === 'addSwitches') {
+    const added = addSwitches(design);
+    const fixes = 'edits' in added ? [{ title: added.summary, preferred: false, edits: added.edits }] : [];
+    return { question: '', fixes, place };
+  }
   if (action === 'acceptPoint') {
     const isHere = ({ declaration, span }: Place): boolean =>
       declaration === place.declaration && span.start === place.span.start;

@@ -61,6 +61,7 @@ describe('the fix of a single point of failure', () => {
   const full = String.raw`cluster C { version = "2022"  quorum { witness = "\\FS\W" } }
 node A { memory = 32GB }
 node B { memory = 32GB }
+network LAN
 storage SAN
 disk CSV { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
 ${machine('A')}
@@ -69,7 +70,8 @@ ${machine('B')}
 
   it.each<readonly [AssumptionFix, RegExp]>([
     [{ action: 'acceptPoint', kind: 'storage', name: 'SAN' }, /design\/single-point-of-failure\nstorage SAN/],
-  ])('is that of its finding: %j', async (fix, written) => {
+    [{ action: 'addSwitches', kind: 'network', name: 'LAN' }, /switch Switch2/],
+  ])('edits the design: %j', async (fix, written) => {
     const client = await startClient();
     client.open(uri, full);
     const texts = async (): Promise<readonly string[] | undefined> =>

@@ -102,7 +102,7 @@ describe('the table of failures', () => {
       ),
       'After the loss of node HV-01, Big stays down: no node has enough free memory.',
     ]);
-    expect(table.singlePoints.facts.map(({ fix }) => fix?.action)).toEqual(['acceptPoint', undefined]);
+    expect(table.singlePoints.facts.map(({ fixes }) => fixes[0]?.action)).toEqual(['acceptPoint', undefined]);
     expect(table.downtimes.rows.map(({ members }) => members).join()).toContain('Big');
     expect(table.verdict.detail).toBe(
       'If HV-01 fails, Big stays down because no node has enough free memory; manual steps recover it; Tied is not protected.',
@@ -112,7 +112,7 @@ describe('the table of failures', () => {
   it('marks an accepted single point, and does not offer to accept it again', async () => {
     const text = design.replace(/^storage "SAN"/m, '# hacluster-disable-next-line design/single-point-of-failure\n$&');
     const { singlePoints } = await verified({}, text);
-    expect(singlePoints.facts[0]).toMatchObject({ name: 'SAN', text: 'All 4 VMs stay down · accepted', fix: null });
+    expect(singlePoints.facts[0]).toMatchObject({ name: 'SAN', text: 'All 4 VMs stay down · accepted', fixes: [] });
   });
 
   it('explains a cell: reason, memory, declarations and the smallest sets', async () => {
