@@ -63,3 +63,11 @@ it('names an overfull disk among many', async () => {
   const { sentence } = await diagramOf([design.replace('800GB', '200GB'), ...disks].join('\n'), { view: 'storage' });
   expect(sentence.lead).toContain('The files on CSV');
 });
+
+it.each([
+  ['24375GB', '23.9 TB'],
+  ['1.8TB', '1.8 TB'],
+])('shows a disk of %s as %s', async (size, shown) => {
+  const diagram = await diagramOf(design.replace('800GB', size), { view: 'storage' });
+  expect(shapeOf(diagram, 'disk:CSV').accessibleName).toContain(`400 GB of ${shown}`);
+});

@@ -1,6 +1,7 @@
 /** The contents of a disk in the Storage view: the roles that use it, and the files that unfold under it. */
 
 import type { Finding } from '../../../language/declaration';
+import { sizeUnits } from '../../../language/schema/units';
 import { spanTouches } from '../../../language/span';
 import type { Cluster } from '../../../model/cluster';
 import { sharedVhdsOf } from '../../../model/copies';
@@ -193,7 +194,11 @@ export function describeWitnessVote(input: ViewInput): string {
 /** Returns the size of a disk, and how much of it the files take. */
 export function describeSize({ values: { size } }: Disk, contents: readonly DiskContent[]): string | undefined {
   const used = contents.reduce((sum, { bytes }) => sum + bytes, 0);
-  return size === undefined ? undefined : used > 0 ? formatUsage(used, size) : formatBytes(size);
+  if (size === undefined) return undefined;
+  // Terabytes are rounded up, as in the tables of the report.
+  const tenth = sizeUnits.TB / 10;
+  const shown = size > sizeUnits.TB ? Math.ceil((size - 1) / tenth) * tenth : size;
+  return used > 0 ? formatUsage(used, shown) : formatBytes(shown);
 }
 
 /** A disk that is named after its LUN does not repeat it. */
