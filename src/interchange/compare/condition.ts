@@ -103,9 +103,10 @@ function lostStorages(cluster: Cluster, health: ClusterHealth): readonly FailedE
   return cluster.storages.all.flatMap(({ key, name }) => {
     const disks = cluster.disks.all.filter(({ values }) => values.storage?.key === key);
     const volumes = disks.filter(({ values }) => values.shared_volume);
+    const others = disks.filter(({ values }) => !values.shared_volume);
     return cluster.nodes.all
       .filter((node) => volumes.length > 0 && volumes.every((volume) => lacksPath(health, node, volume)))
-      .filter((node) => disks.every((disk) => health.diskOwners.get(disk.name) !== node.name))
+      .filter((node) => others.every((disk) => health.diskOwners.get(disk.name) !== node.name))
       .map((node) => ({ kind: 'storage', name, node: node.name }) as const);
   });
 }

@@ -474,7 +474,7 @@ describe('an application that stays down while every role runs', () => {
   it('is named by capacity', async () => {
     const text = `${tieredDesign().replace('WEB and DB', 'WEB and S1')}server S1\n`;
     const { stdout } = await run(['capacity', '-', '--no-alternatives', '--kinds', 'node,server'], text);
-    expect(stdout).toMatch(/survives any one node or server\. But Shop stays down after the loss of S1\./);
+    expect(stdout).toMatch(/survives any one node or server\..* But Shop stays down after the loss of S1\./);
   });
 
   // prettier-ignore

@@ -130,6 +130,7 @@ describe('the daily check', () => {
     ['one dead uplink', 'pair', uplinks('Disconnected', 'Up'), '000', 'but HV01 has no link on adapter P1'],
     ['no uplink', 'pair', uplinks('Disconnected', 'Disabled'), '111', 'SQL is on a virtual switch without a network'],
     ['no uplink on an idle node', 'pair', { ...off, ...uplinks('Disconnected') }, '111', 'loss of HV02: HV01 has no link'],
+    ['no link to a network', 'pair', { 'Nodes.0.Adapters': [{ Adapter: 'P1', SwitchName: 'VMs' }, { Adapter: 'P2', Status: 'Disconnected', Address: ['10.9.0.1'] }], 'Networks.2': { Name: 'Other', Role: 'Cluster', State: 'Up' }, 'NetworkInterfaces.4': { Node: 'HV01', Network: 'Other', State: 'Up', Address: '10.9.0.1' } }, '000', 'HV01 has lost network Other'],
     ['working cables', 'cabled', uplinks('Up', 'Up'), '000', 'survives'],
     ['a dead uplink of another name', 'cabled', uplinks('Up', 'Up', 'Disconnected'), '011', 'the switch of P3 on HV01 is unknown'],
     ['dead uplinks to one switch', 'cabled', { ...uplinks('Disconnected', 'Up'), 'Nodes.1.Adapters': uplinks('Disconnected', 'Up')['Nodes.0.Adapters'] }, '011', 'S2: HV01 and HV02 have no link on adapter P1'],
@@ -145,6 +146,20 @@ describe('the daily check', () => {
     expect(first).toContain(headline);
     expect(first).not.toMatch(/ but .* but |ignored/);
     expect(results.map(({ status }) => status).join(''), results.at(-1)?.stderr).toBe(statuses);
+  });
+
+  it('takes all disks of a storage from a node that is only recorded as the owner of a volume', async () => {
+    const disk = { ResourceType: 'Physical Disk', State: 'Online' };
+    const changes = {
+      ...noPath,
+      'Groups.2': { Name: 'Files', State: 'Online', OwnerNode: 'HV01' },
+      'Resources.5': { ...disk, Name: 'Lun', OwnerGroup: 'Files', OwnerNode: 'HV01' },
+      'Resources.6': { ...disk, Name: 'Data', OwnerNode: 'HV02' },
+      'Disks.0.BusType': 'SAS',
+      'Disks.1': { Resource: 'Lun', BusType: 'SAS' },
+    };
+    const { stdout } = await run(['verify', '-', '--format', 'json'], changedFile(clusters.pair.file, changes));
+    expect(stdout).toMatch(/"lost":[^\]]*"Files"/);
   });
 
   it.each<readonly [RegExp, Json]>([

@@ -92,7 +92,14 @@ function linkProblems(records: ClusterRecords, node: Fields): readonly Problem[]
     textProperty(adapter, 'SwitchName', 'Team') !== undefined || networksOfAdapter(records, node, adapter).length > 0;
   const adapters = recordsProperty(node, 'Adapters').filter(hasLostLink).filter(isUsed);
   const switches = usableSwitches(records, node).filter((name) => hasLostUplinks(node, name));
+  const networksOf = (adapter: Fields): readonly string[] => networksOfAdapter(records, node, adapter);
+  // The cluster may not have noticed yet that a network has no link left.
+  const linked = recordsProperty(node, 'Adapters')
+    .filter((adapter) => !hasLostLink(adapter))
+    .flatMap(networksOf);
+  const networks = adapters.flatMap(networksOf).filter((name) => !linked.includes(name));
   return [
+    ...networks.map((name) => problem('network', plainText(name), 'failed')),
     ...switches.map((name) => problem('virtual_switch', plainText(name), 'no_link')),
     ...adapters.map((adapter) => problem('adapter', recordName(adapter, 'Adapter'), 'no_link')),
   ].map((found) => ({ ...found, node: recordName(node) }));
