@@ -2,13 +2,15 @@
 import { distinct, groupBy } from '../util/arrays';
 import { memoize } from '../util/memoize';
 import type { Cluster } from './cluster';
-import type { Resource } from './elements';
+import type { ClusterNode, Resource } from './elements';
 import { allGroups } from './guest-clusters';
 import { isPlaced, networkOfAddress } from './networks';
+import { siteOf } from './sites';
 import { unplacedSubnets } from './subnet-changes';
 import { type Dependency, dependencyKeys } from './values';
 
-function addressesIn({ resources }: Cluster, dependency: Dependency | undefined): readonly Resource[] {
+/** Returns the IP addresses that a dependency names. */
+export function addressesIn({ resources }: Cluster, dependency: Dependency | undefined): readonly Resource[] {
   return dependencyKeys(dependency)
     .flatMap((key) => resources.get(key) ?? [])
     .filter(({ kind }) => kind === 'ip_address');
@@ -42,11 +44,23 @@ function areUnplaced(cluster: Cluster, addresses: readonly Resource[]): boolean 
 }
 
 /** Checks whether a name may change its subnet in a move, although its addresses come online on any node. */
-export function hasUnplacedAddresses(cluster: Cluster, name: Resource): boolean {
+function hasUnplacedAddresses(cluster: Cluster, name: Resource): boolean {
   // `or` also joins the IPv4 and the IPv6 address of one subnet.
   return alternativesIn(cluster, name.values.depends_on)
     .flatMap((addresses) => [...groupBy(addresses, isIpv6).values()])
     .some((addresses) => areUnplaced(cluster, addresses));
+}
+
+/** If the design does not place the addresses of a name, only nodes of one site count as sharing a subnet. */
+export function mayChangeSubnetBetween(
+  cluster: Cluster,
+  name: Resource,
+  from: ClusterNode | undefined,
+  to: ClusterNode | undefined,
+): boolean {
+  const site = from && siteOf(cluster, from);
+  const isInOneSite = site !== undefined && site === (to && siteOf(cluster, to));
+  return !isInOneSite && hasUnplacedAddresses(cluster.host ?? cluster, name);
 }
 
 /** Returns the time in ms that clients need to find a resource at a new address. */

@@ -1,4 +1,5 @@
 /** What the result of a run assumes. */
+import { namesInOtherSubnet } from '../../analysis/result/moved-names';
 import { sparedWithoutOwner } from '../../analysis/result/spared-roles';
 import type { Cluster } from '../../model/cluster';
 import { subnetChangeFinder } from '../../model/subnet-changes';
@@ -6,7 +7,7 @@ import type { Assumption } from '../../protocol/assumptions';
 import type { Run } from '../../run/trace';
 import { assumptionsIn, type RuleId } from '../../simulation/rules';
 import { append } from '../../util/arrays';
-import { designAssumptions, inOtherSubnet, startingAsPlaced, shown } from '../assumptions';
+import { atNewAddress, designAssumptions, inOtherSubnet, startingAsPlaced, shown } from '../assumptions';
 
 function movedToOtherSubnet(cluster: Cluster, run: Run): Cluster['virtualMachines']['all'] {
   const owners = new Map<string, unknown[]>();
@@ -55,5 +56,6 @@ export function assumedOfRestarts({ events, input }: Run): readonly string[] {
 /** Returns the assumptions about the design and those of the engine, each with its page of the manual. */
 export function runAssumptions(cluster: Cluster, run: Run): ReturnType<typeof assumptionsIn> {
   const page = 'simulation.md#what-survives-means';
-  return [...assumedOfDesign(cluster, run).map((text) => ({ text, page })), ...assumptionsIn(run.events, run.choices)];
+  const ofDesign = [...assumptionsOfDesign(cluster, run), ...atNewAddress(cluster, namesInOtherSubnet(cluster, run))];
+  return [...ofDesign.map(({ text }) => ({ text, page })), ...assumptionsIn(run.events, run.choices)];
 }

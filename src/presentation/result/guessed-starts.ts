@@ -1,25 +1,29 @@
-/** The sentence that names the guessed start times in the outage of the subject of a run. */
+/** The sentences that name the guessed times in a run: the starts of its subject, and the reconnection of clients. */
 
+import type { GuessedElement } from '../../analysis/questions/guesses';
 import { applicationsKeptRunning } from '../../analysis/result/applications';
 import { guessedStartsIn, type GuessedStart } from '../../analysis/result/guessed-starts';
+import { namesInOtherSubnet } from '../../analysis/result/moved-names';
 import { runResult } from '../../analysis/result/result';
 import { runSubject } from '../../analysis/result/subject';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
+import { isStated } from '../../model/stated';
 import type { Run } from '../../run/trace';
 import { unique } from '../../util/arrays';
-import { formatList, formatSome } from '../../util/text';
+import { formatList, formatSome, paragraph } from '../../util/text';
+import { atNewAddress } from '../assumptions';
 
 const nouns: Readonly<Record<GuessedStart['attribute'], string>> = { boot_time: 'boot', online_time: 'start' };
 
 interface GuessedStartWords {
   readonly text: string;
-  /** The first start of each attribute. */
-  readonly settings: readonly GuessedStart[];
+  /** The first element of each attribute. */
+  readonly settings: readonly { readonly element: GuessedElement; readonly attribute: string }[];
 }
 
-/** Returns `That counts 2 s for the start of SQL Server.`, to follow the headline; undefined if nothing is guessed. */
-export function describeGuessedStarts(cluster: Cluster, run: Run): GuessedStartWords | undefined {
+/** Returns `That counts 2 s for the start of SQL Server.` */
+function describeStarts(cluster: Cluster, run: Run): GuessedStartWords | undefined {
   const { mark, applications, outcome } = runResult(cluster, run);
   const affected = runSubject(cluster, run);
   if (!affected || affected.outage_ms === Infinity || outcome.untested) return undefined;
@@ -36,9 +40,26 @@ export function describeGuessedStarts(cluster: Cluster, run: Run): GuessedStartW
   return { text: `${outage} counts ${formatSome(times)}.`, settings: unique(starts, ({ attribute }) => attribute) };
 }
 
+/** This is not limited to the subject: the time of its clients can make the outage of any name the longest. */
+function describeReconnects(cluster: Cluster, run: Run): GuessedStartWords | undefined {
+  const attribute = 'reconnect_time';
+  const names = namesInOtherSubnet(cluster, run);
+  const element = names.find((name) => !isStated(cluster, name, attribute));
+  const [assumption] = atNewAddress(cluster, names);
+  return element && assumption && { text: assumption.text, settings: [{ element, attribute }] };
+}
+
+/** Returns the sentences that follow the headline; undefined if nothing is guessed. */
+export function describeGuessedStarts(cluster: Cluster, run: Run): GuessedStartWords | undefined {
+  const parts = [describeStarts(cluster, run), describeReconnects(cluster, run)].filter((part) => part !== undefined);
+  if (parts.length === 0) return undefined;
+  return { text: paragraph(...parts.map(({ text }) => text)), settings: parts.flatMap(({ settings }) => settings) };
+}
+
 /** The same for a text without links, which names the attributes instead. */
 export function guessedStartsText(cluster: Cluster, run: Run): string | undefined {
   const words = describeGuessedStarts(cluster, run);
   if (!words) return undefined;
-  return `${words.text} To replace this guess, set ${formatList(words.settings.map(({ attribute }) => attribute))}.`;
+  const guesses = words.settings.length > 1 ? 'these guesses' : 'this guess';
+  return `${words.text} To replace ${guesses}, set ${formatList(words.settings.map(({ attribute }) => attribute))}.`;
 }

@@ -1,7 +1,6 @@
 /** Clients keep the old address of a network name or virtual machine for its `reconnect_time`. */
 import { formatDuration } from '../../model/duration';
-import { hasUnplacedAddresses, reconnectTimeOf } from '../../model/reconnect';
-import { siteOf } from '../../model/sites';
+import { mayChangeSubnetBetween, reconnectTimeOf } from '../../model/reconnect';
 import { subnetChangeFinder } from '../../model/subnet-changes';
 import { machineOf, setCutOff } from '../machines/virtual-machine';
 import { allProvidersOf, latestEventOf } from '../questions/groups';
@@ -56,13 +55,6 @@ function followHost(
   return known === host ? undefined : known;
 }
 
-/** If the design does not place the addresses of a name, only nodes of one site count as sharing a subnet. */
-function mayChangeSubnet({ cluster }: Engine, name: ResourceRun, from: NodeRun, to: NodeRun): boolean {
-  const site = siteOf(cluster, from.node);
-  const isInOneSite = site !== undefined && site === siteOf(cluster, to.node);
-  return !isInOneSite && hasUnplacedAddresses(cluster.host ?? cluster, name.part.resource);
-}
-
 /** Notes the addresses that the names of a role have now. Returns the names of which clients know no address. */
 function followAddresses(engine: Engine, group: GroupRun): readonly ResourceRun[] {
   const { knownAddresses } = engine.infrastructure;
@@ -73,7 +65,7 @@ function followAddresses(engine: Engine, group: GroupRun): readonly ResourceRun[
     const known = knownAddresses.get(name);
     const from = followHost(engine, name, owner);
     knownAddresses.set(name, addresses);
-    if (from && mayChangeSubnet(engine, name, from, owner)) return true;
+    if (from && mayChangeSubnetBetween(engine.cluster, name.part.resource, from.node, owner.node)) return true;
     return known !== undefined && !addresses.some((address) => known.includes(address));
   });
 }
