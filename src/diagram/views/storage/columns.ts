@@ -17,7 +17,7 @@ import { stateGlyph } from '../../paint/states';
 import { textWidth } from '../../paint/text';
 import { panelInk as ink } from '../../paint/theme';
 import { element } from '../../paint/tree';
-import { elementCard, hasWorkingPath, ownerAfterFailure } from '../elements';
+import { elementCard, hasWorkingPath, ownerAfterFailure, type OwnedDisk } from '../elements';
 import { markedState, type ViewInput } from '../input';
 import { stateDetail } from '../roles';
 import { withEffect } from '../selection';
@@ -124,6 +124,11 @@ function locationLabels(edges: readonly number[], { cluster, width }: ViewInput)
   );
 }
 
+function describeOwned(disks: readonly OwnedDisk[] = []): string {
+  if (disks.length === 0) return 'owns no disk';
+  return `owns ${disks.length === 1 ? formatNameRange(disks) : formatCount(disks.length, 'disk')}`;
+}
+
 /** The nodes above their columns. `hasLines`: with their paths to the storage below. */
 export function columnHeads(
   { edges, hasNames, hasBoxes }: StorageColumns,
@@ -131,15 +136,14 @@ export function columnHeads(
   input: StorageInput,
 ): LayoutBlock {
   const { cluster } = input;
-  const owned = groupBy(input.ownership.disks, (disk) => ownerAfterFailure(disk, input));
+  const owned = groupBy(input.ownership.disks, ({ owner }) => owner);
+  const ownedAfter = groupBy(input.ownership.disks, (disk) => ownerAfterFailure(disk, input));
   const gap = hasBoxes ? boxGap : hasNames ? 8 : 2;
   const cardOf = (node: ClusterNode): Card => {
     const state = input.nodeState(node);
-    const own = owned.get(node.name) ?? [];
-    const detail =
-      own.length === 0
-        ? 'owns no disk'
-        : `owns ${own.length === 1 ? formatNameRange(own) : formatCount(own.length, 'disk')}`;
+    const [drawn, after] = [describeOwned(owned.get(node.name)), describeOwned(ownedAfter.get(node.name))];
+    // A preview leaves the boxes of disks below their former owner.
+    const detail = after === drawn ? drawn : `then ${after}`;
     return {
       ...elementCard(ids.node(node.name), 'node', node.name, state),
       detail,
