@@ -6,6 +6,7 @@
 import { isRebalancing } from '../../analysis/result/moved';
 import type { RunPosition } from '../../protocol/timeline';
 import { countWhile } from '../../run/columns';
+import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outages';
 import { actionBehind, eventOf, type Run, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
@@ -125,11 +126,21 @@ interface Part {
   readonly events: TraceEvent[];
 }
 
+/** Returns the last move among some events. It skips the moves after a retry period that do not bring their role online. */
+function lastMoveIn(run: Run, episode: Range, events: readonly TraceEvent[]): TraceEvent | undefined {
+  const moves = events.filter(isMove);
+  const first = moves.find((move) => !isRebalancing(run, move))?.id ?? Infinity;
+  const retry = events.find(({ id, details }) => id > first && details?.rule === ('retry-series' satisfies RuleId));
+  if (!retry) return moves.at(-1);
+  const atEnd = historyOf(run).at(episode.last);
+  return moves.findLast(({ id, subject }) => id < retry.id || atEnd.get('group', subject.name, 'state') === 'online');
+}
+
 /** A move is shown once all roles have their new nodes, while they are still starting. */
 function phaseOfPart(run: Run, episode: Range, { kind, events }: Part): Phase {
-  const isShown = (event: TraceEvent): boolean =>
-    kind === 'moves' ? isMove(event) : kind === 'outcome' || !continuesEarlierStart(run, episode, event);
-  const shown = events.findLast(isShown) ?? events.find((event) => event.kind !== 'action');
+  const isShown = (event: TraceEvent): boolean => kind === 'outcome' || !continuesEarlierStart(run, episode, event);
+  const best = kind === 'moves' ? lastMoveIn(run, episode, events) : events.findLast(isShown);
+  const shown = best ?? events.find((event) => event.kind !== 'action');
   const last = events.at(-1)?.id ?? episode.last;
   const stop = events.findLast(({ time_ms }) => time_ms === shown?.time_ms)?.id ?? last;
   return { kind, first: events[0]?.id ?? episode.first, last, stop, episode };

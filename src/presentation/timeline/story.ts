@@ -58,6 +58,7 @@ interface Context {
   readonly cluster: Cluster;
   readonly run: Run;
   readonly phase: Phase;
+  readonly previous: Phase | undefined;
   /** The events of the phase up to its stop. A wait has none yet. */
   readonly events: readonly TraceEvent[];
   /** Whether all actions of the run are at one time. */
@@ -68,10 +69,21 @@ function timeOf(run: Run, id: number): number {
   return run.events[id - 1]?.time_ms ?? 0;
 }
 
-function waitBefore(run: Run, id: number): string {
-  // A resiliency period counts from its cause, whatever has happened since.
+/** Returns the event from which the wait for another one counts. A resiliency period counts from its cause. */
+function startOfWait(run: Run, id: number): number {
   const cause = awaitedNode(run, id) === undefined ? undefined : run.events[id - 1]?.cause;
-  return formatRounded(timeOf(run, id) - timeOf(run, cause ?? id - 1));
+  return cause ?? id - 1;
+}
+
+function waitBefore(run: Run, id: number, start = startOfWait(run, id)): string {
+  return formatRounded(timeOf(run, id) - timeOf(run, start));
+}
+
+/** If other phases have come since a wait began, its own phase only has the rest of it. */
+function lengthOfWait({ run, phase, previous }: Context): string {
+  const start = startOfWait(run, phase.first);
+  const isRest = previous !== undefined && start < previous.first;
+  return waitBefore(run, phase.first, isRest ? Math.max(previous.first, previous.stop) : start);
 }
 
 /** Returns the earlier outages of the virtual machines that an action stops while they start. */
@@ -118,13 +130,14 @@ function isResumption({ kind, from, to }: TraceEvent): boolean {
   return kind === 'node' && from === 'paused' && to === 'up';
 }
 
-/** Returns the first effect of an action, or all nodes that lose power with a site or rack. */
+/** Returns the first effect of an action, or all nodes that lose power with a site or rack; undefined if the headline says it. */
 function describeEffect(action: TraceEvent, events: readonly TraceEvent[]): string | undefined {
   if (isDriveAction(formOf(action))) return describeDriveEffect(events) || undefined;
   const effects = events.filter(({ cause }) => cause === action.id);
   const off = effects.filter(({ code }) => code === 'lost_power');
   if (off.length > 1) return `${formatSome(off.map(({ subject }) => subject.name))} lose power.`;
   const [effect] = effects;
+  if (formOf(action) === 'fail resource' && effect?.to === 'failed') return undefined;
   if (effect?.code === 'draining') return 'Its roles move to other nodes.';
   if (effect?.kind === 'node' && effect.to === 'paused' && formOf(action) === 'pause node')
     return 'It accepts no further roles.';
@@ -201,7 +214,10 @@ function awaitedNode({ events }: Run, id: number): string | undefined {
 }
 
 /** A wait is explained by the event that has begun it. */
-function describeWait({ run, phase }: Context): PhaseWords {
+function describeWait(context: Context): PhaseWords {
+  const { run, phase } = context;
+  const length = lengthOfWait(context);
+  const time = length === waitBefore(run, phase.first) ? length : `another ${length}`;
   const node = awaitedNode(run, phase.first);
   const end = eventOf(run.events, phase.first);
   const cause = eventOf(run.events, end?.cause ?? 0);
@@ -210,7 +226,7 @@ function describeWait({ run, phase }: Context): PhaseWords {
   return {
     label: 'Waits',
     state: 'queued',
-    headline: isDevice ? `${end.subject.name} is starting` : `The cluster waits for ${waitBefore(run, phase.first)}`,
+    headline: isDevice ? `${end.subject.name} is starting` : `The cluster waits for ${time}`,
     sentence: node === undefined ? reason : `${node} may only have lost its network.`,
   };
 }
@@ -235,6 +251,14 @@ function describeOwners(owners: ReadonlyMap<string, string>, verb: readonly [str
   )} to ${where}`;
 }
 
+/** Says where the roles go first that end on another node; undefined if there are none. */
+function describeFirstOwners(moves: readonly TraceEvent[], verb: readonly [string, string]): string | undefined {
+  const last = newOwners(moves);
+  const first = new Map([...last, ...newOwners(moves.toReversed())]);
+  const left = new Map([...first].filter(([name, node]) => last.get(name) !== node));
+  return left.size > 0 ? `At first, ${describeOwners(left, verb)}.` : undefined;
+}
+
 function describeRebalancing(events: readonly TraceEvent[]): PhaseWords {
   const sentence = `${describeOwners(newOwners(events), ['moves', 'move'])}.`;
   return { label: 'Rebalances', state: 'pending', headline: 'The cluster rebalances its roles', sentence };
@@ -249,7 +273,10 @@ function isOrderedMove({ events }: Run, event: TraceEvent | undefined): boolean 
 }
 
 function describeMoves({ run, events }: Context): PhaseWords {
-  const all = events.filter(isMove);
+  const decisions = events.filter(({ kind }) => kind === 'placement');
+  // A migration that the load balancer began in an earlier phase can end in this one.
+  const isReaction = decisions.some((decision) => !isRebalancing(run, decision));
+  const all = events.filter((event) => isMove(event) && !(isReaction && isRebalancing(run, event)));
   if (all[0] && isRebalancing(run, all[0])) return describeRebalancing(all);
   const preempted = new Set(events.filter(({ code }) => code === 'preempted').map(({ subject }) => subject.name));
   // The headline is about the roles of the host cluster that the action itself displaces.
@@ -257,7 +284,6 @@ function describeMoves({ run, events }: Context): PhaseWords {
   const moves = direct.length > 0 ? direct : all;
   const inGuests = newOwners(direct.length > 0 ? all.filter(({ subject }) => subject.cluster !== undefined) : []);
   const [owners, placed] = [newOwners(moves), newOwners(all)];
-  const decisions = events.filter(({ kind }) => kind === 'placement');
   const unplaced = [...new Set(decisions.map(({ subject }) => subject.name))].filter((name) => !placed.has(name));
   const first = events.find(({ kind }) => kind !== 'action');
   if (owners.size === 0) {
@@ -284,14 +310,11 @@ function describeMoves({ run, events }: Context): PhaseWords {
   const failure = events.find(({ kind, to }) => kind === 'resource' && to === 'failed');
   const reason = failure ?? (isFailover || isOrderedMove(run, first) ? undefined : first);
   const usual = reason && `${reason.text}.`;
-  const firstOwners = new Map([...owners, ...newOwners(moves.toReversed())]);
-  const later = [
-    ...new Set([...owners].filter(([name, node]) => firstOwners.get(name) !== node).map(([, node]) => node)),
-  ];
-  const onward = later.length > 0 ? `, then on to ${formatSome(later, 2)}` : '';
+  const verb = isFailover ? (['fails over', 'fail over'] as const) : (['moves', 'move'] as const);
   const why = end && awaited ? `${awaited} did not come back within ${waitBefore(run, end.id)}.` : usual;
   const sentences = [
     unplaced.length > 0 ? `No other node takes ${formatSome(unplaced)}.` : why,
+    describeFirstOwners(moves, verb),
     preempted.size > 0 ? `To free memory, the cluster preempts ${formatSome([...preempted])}.` : undefined,
     describeGuestStops(run, events),
     inGuests.size > 0 ? `In the guests, ${describeOwners(inGuests, ['fails over', 'fail over'])}.` : undefined,
@@ -300,7 +323,7 @@ function describeMoves({ run, events }: Context): PhaseWords {
   return {
     label: moves.every(({ subject }) => subject.cluster !== undefined) ? 'In guests' : label,
     state: 'pending',
-    headline: describeOwners(firstOwners, isFailover ? ['fails over', 'fail over'] : ['moves', 'move']) + onward,
+    headline: describeOwners(owners, verb),
     sentence: sentences.filter((one) => one !== undefined).join(' '),
   };
 }
@@ -340,7 +363,7 @@ function timeOfLabel({ run, phase, events }: Context, label: string): number | u
 function formatTimeOfPhase(context: Context, label: string): string {
   const { run, phase } = context;
   if (phase.kind === 'repairs') return `until ${formatRounded(timeOf(run, phase.first))}`;
-  if (phase.waiting_ms !== undefined) return `for ${waitBefore(run, phase.first)}`;
+  if (phase.waiting_ms !== undefined) return `for ${lengthOfWait(context)}`;
   if (phase.last === run.events.length && ['Stays down', 'Partly back', 'Result'].includes(label)) return 'at the end';
   const stop_ms = timeOf(run, phase.stop);
   const time = formatRounded(stop_ms);
@@ -369,13 +392,14 @@ export function describePhases(
   const isSingle = phases[0]?.episode === phases.at(-1)?.episode;
   return phases.map((phase, index) => {
     const { kind, first, last, stop } = phase;
-    const context = { cluster, run, phase, events: run.events.slice(first - 1, stop), isSingle };
+    const previous = phases[index - 1];
+    const context = { cluster, run, phase, previous, events: run.events.slice(first - 1, stop), isSingle };
     const result = index === phases.length - 1 ? describeEnd(cluster, run) : undefined;
     // A last phase that is not an outcome keeps its label, such as that of its action.
     const own = result && kind === 'outcome' ? result : describers[kind](context);
     const label = labelOfPhase(context, own);
     const when = formatTimeOfPhase(context, label);
-    const before = phases[index - 1]?.stop ?? 0;
+    const before = previous?.stop ?? 0;
     const words = result ?? (namesApplications ? withApplications(context, before, own) : own);
     const votes = (kind === 'detected' ? describeVotes : describeDynamicQuorum)(cluster, run, before, stop);
     return {

@@ -103,6 +103,41 @@ describe('the phases of a run', () => {
     ]);
   });
 
+  it('give a wait the time between the phases around it', () => {
+    const machines = ['1', '2'].map((number) => machineGroup({ name: `V${number}`, group: `owner = HV-0${number}` }));
+    const four = clusterOf([headOf({ version: '2022', nodes: 4 }), ...machines].join('\n'));
+    const phases = describePhases(four, runOf(four, ['0s fail node HV-01', '2m fail node HV-02'])).slice(3, 8);
+    expect(phases.map(({ when }) => when)).toEqual([
+      '2 min 20 s',
+      'for 2 min',
+      '4 min 20 s',
+      'for 2 min',
+      '6 min 20 s',
+    ]);
+    expect(phases[1]?.headline).toBe('The cluster waits for another 2 min');
+  });
+
+  const withDisks = clusterOf(`cluster C { version = "2012R2"  quorum { witness = "//F/W" } }
+    defaults { node { memory = 16GB } }
+    network LAN  node A  node B  node D  storage SAN  disk L1 { storage = SAN }  disk L2 { storage = SAN }
+    group One { owner = A  preferred_owners = [A, B, D]  physical_disk L1  generic_service S { depends_on = L1 } }
+    group Two { owner = A  preferred_owners = [A, B, D]  physical_disk L2 }`);
+
+  it('give each role its last node in a failover, without the futile retries', () => {
+    const run = runOf(withDisks, ['0s fail node A', '0s fail disk L1']);
+    expect(run.events.findLast(({ code }) => code === 'placed')?.time_ms).toBeGreaterThan(3_600_000);
+    expect(describePhases(withDisks, run).find(({ label }) => label === 'Fails over')).toMatchObject({
+      when: 'by 5.5 s',
+      headline: 'One fails over to D, Two to B',
+      sentence: 'L1 fails on B: disk L1 is unavailable. At first, One fails over to B.',
+    });
+  });
+
+  it('say only once that a resource fails', () => {
+    const [phase] = describePhases(withDisks, runOf(withDisks, ['0s fail resource L1']));
+    expect([phase?.headline, phase?.sentence]).toEqual(['L1 fails its health check once', 'One stops.']);
+  });
+
   it('end with the longest outage, rounded as in every verdict', () => {
     const run = runIn('lab', '0s fail node LAB-02');
     const longest = formatRounded(Math.max(...run.outages.map(({ to_ms }) => to_ms ?? Infinity)));
