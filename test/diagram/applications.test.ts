@@ -73,7 +73,7 @@ describe('the Dependencies view in a run', () => {
 
   it.each([
     ['0s fail disk CSV2', 'APP, CSV2, DB, Shop, WEB1, WEB2'],
-    ['0s crash virtual_machine WEB1', 'WEB1'],
+    ['0s crash virtual_machine WEB1', 'APP, DB, Shop, WEB1, WEB2'],
   ])('draws what “%s” affects', async (action, names) => {
     expect(cardNames(await diagramAfter(shop, [action], { view, height }))).toBe(names);
   });
