@@ -59,7 +59,9 @@ describe('a run with the keyboard alone', () => {
     await choose('SQL-NODE-02 fails');
     await step('Control+F10', 'over to');
     await command('HA Cluster: Branch Here');
-    await window().page.locator('.quick-input-title', { hasText: 'instead of “SQL-NODE-02 fails”' }).waitFor();
+    await window()
+      .page.locator('.quick-input-title', { hasText: /Branch at \d.*: instead of “SQL-NODE-02 fails”/ })
+      .waitFor();
     await choose('SQL-NODE-01 is running again', 'SQL-NODE-01');
     await frame()
       .locator('.comparison tr', { hasText: /SQL-NODE-02 fails.*SQL-NODE-01 is repaired/ })

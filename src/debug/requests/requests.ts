@@ -1,6 +1,7 @@
 /** Dispatches debug requests, and handles those that start, end or move a session. */
 
 import type { DebugProtocol } from '@vscode/debugprotocol';
+import { formatRounded } from '../../model/duration';
 import { actionRows } from '../../presentation/timeline/actions';
 import { isRecord } from '../../protocol/parse';
 import { clusterThread } from '../../protocol/simulation';
@@ -178,9 +179,11 @@ function steppingHandlers({ player }: RequestContext): Handlers {
           isAtEvent: fields['isAtEvent'] === true,
         }),
       laterActions: () => {
-        const { recording, step } = player.playing();
+        const { recording, step, time_ms } = player.playing();
         const actions = actionRows(recording.run, step).map(({ text, time }) => `“${text}” at ${time}`);
-        return { body: { actions, areAll: actions.length === recording.run.input.actions.length } };
+        return {
+          body: { actions, now: formatRounded(time_ms), areAll: actions.length === recording.run.input.actions.length },
+        };
       },
       show: () => ({
         then: () => {

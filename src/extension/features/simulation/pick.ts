@@ -191,9 +191,10 @@ export async function pickDifference(
 ): Promise<readonly string[] | undefined> {
   const answer = await requestFromSession(session, 'laterActions');
   const later = isRecord(answer) && isStringList(answer['actions']) ? formatSome(answer['actions'], 2) : '';
+  const branch = isRecord(answer) && typeof answer['now'] === 'string' ? `Branch at ${answer['now']}` : 'Branch Here';
   const words = later
-    ? { title: `Branch Here: instead of ${later}`, placeHolder: 'What happens instead?' }
-    : { title: 'Branch Here: after the last action', placeHolder: 'What else happens in the branch?' };
+    ? { title: `${branch}: instead of ${later}`, placeHolder: 'What happens instead?' }
+    : { title: `${branch}: after the last action`, placeHolder: 'What else happens in the branch?' };
   const nothing = { label: 'Nothing', description: 'the branch has no further action' };
   const needsAction = isRecord(answer) && answer['areAll'] === true;
   return pickActions(uri, server, words, { session: session.id }, needsAction ? [] : [nothing]);
