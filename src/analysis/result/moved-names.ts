@@ -22,7 +22,7 @@ function locationsOf(cluster: Cluster, run: Run, name: Resource): readonly NameL
   const history = historyOf(run);
   const all = addressesIn(cluster, name.values.depends_on);
   const subjects = [subjectOf('group', name.group), ...all.map((address) => subjectOf('resource', address.name))];
-  const steps = subjects.flatMap((subject) => history.changesOf(subject, 'state')).sort((one, other) => one - other);
+  const steps = subjects.flatMap((subject) => history.changesOf(subject, 'state')).sort((left, right) => left - right);
   return [0, ...steps].flatMap((step) => {
     const state = history.at(step);
     const addresses = all.filter((address) => isOnline(state, address));

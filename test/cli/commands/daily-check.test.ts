@@ -155,6 +155,13 @@ describe('the daily check', () => {
       'Groups.2': { Name: 'Files', State: 'Online', OwnerNode: 'HV01' },
       'Resources.5': { ...disk, Name: 'Lun', OwnerGroup: 'Files', OwnerNode: 'HV01' },
       'Resources.6': { ...disk, Name: 'Data', OwnerNode: 'HV02' },
+      'Resources.7': {
+        Name: 'Sync',
+        ResourceType: 'Generic Service',
+        State: 'Online',
+        OwnerGroup: 'Files',
+        DependencyExpression: '[Lun]',
+      },
       'Disks.0.BusType': 'SAS',
       'Disks.1': { Resource: 'Lun', BusType: 'SAS' },
     };

@@ -347,7 +347,9 @@ export function runSections(input: DependencyInput): readonly PieceSection[] {
     sectionOf(title, all, all.length <= maxOpened, input, all[0]);
   const interrupted = cluster.applications.all.filter(isShown);
   // Applications that only lose an alternative are shown too, unless that would fold the graph.
-  const touched = cluster.applications.all.filter((one) => isShown(one) || membersOf(one, input).some(isAffected));
+  const touched = cluster.applications.all.filter(
+    (application) => isShown(application) || membersOf(application, input).some(isAffected),
+  );
   const applications = touched.length <= maxOpenWithMembers ? touched : interrupted;
   const sections = [
     section(titles.clusters, machineClustersOf(cluster).filter(isShown)),

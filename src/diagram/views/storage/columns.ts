@@ -141,7 +141,8 @@ export function columnHeads(
   const gap = hasBoxes ? boxGap : hasNames ? 8 : 2;
   const cardOf = (node: ClusterNode): Card => {
     const state = input.nodeState(node);
-    const [drawn, after] = [describeOwned(owned.get(node.name)), describeOwned(ownedAfter.get(node.name))];
+    const drawn = describeOwned(owned.get(node.name));
+    const after = describeOwned(ownedAfter.get(node.name));
     // A preview leaves the boxes of disks below their former owner.
     const detail = after === drawn ? drawn : `then ${after}`;
     return {
