@@ -102,7 +102,7 @@ function lacksPath({ problems }: ClusterHealth, from: ClusterNode, disk: Disk): 
 function lostStorages(cluster: Cluster, health: ClusterHealth): readonly FailedElement[] {
   return cluster.storages.all.flatMap(({ key, name }) => {
     const disks = cluster.disks.all.filter(({ values }) => values.storage?.key === key);
-    const volumes = disks.filter(({ values }) => values.shared_volume);
+    const volumes = disks.filter((disk) => health.volumesWithAccess.includes(disk.name));
     const others = disks.filter(({ values }) => !values.shared_volume);
     return cluster.nodes.all
       .filter((node) => volumes.length > 0 && volumes.every((volume) => lacksPath(health, node, volume)))

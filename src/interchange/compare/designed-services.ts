@@ -3,7 +3,7 @@
 import { servicesOf } from '../../analysis/failures/services';
 import { cachedByMember, needOfMember, type Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
-import type { Group, VirtualMachine } from '../../model/elements';
+import { type Group, isService, type Resource, type VirtualMachine } from '../../model/elements';
 import { elementsLacking, isNeedMet } from '../../model/needs/needs';
 import { isAssumed } from '../../model/stated';
 import { tierOf } from '../../model/tiers';
@@ -28,6 +28,12 @@ function hasLostSwitch(designed: VirtualMachine, real: VirtualMachine): boolean 
   return (designed.values.virtual_switches ?? []).some((name) => !connected.has(name.toLowerCase()));
 }
 
+/** Returns the service of a role that has none left. A share is not a resource of a real cluster. */
+function deletedService(designed: Group, real: Group): Resource | undefined {
+  const isResource = (resource: Resource): boolean => isService(resource) && resource.kind !== 'file_share';
+  return real.resources.some(isResource) ? undefined : designed.resources.find(isResource);
+}
+
 function absentServices(design: Cluster, cluster: Cluster, health: ClusterHealth): readonly Absence[] {
   const [renamed] = renamedElements(comparedElements(design), comparedElements(cluster));
   const running = new Set(servicesOf(cluster).map(({ machine, group }) => machine ?? group));
@@ -43,6 +49,8 @@ function absentServices(design: Cluster, cluster: Cluster, health: ClusterHealth
     if (!running.has(real)) return own[0] ?? problem(real.kind, real.name, 'stopped');
     if (designed.kind !== 'group' && real.kind !== 'group' && hasLostSwitch(designed, real))
       return problem(real.kind, real.name, 'without_switch', true);
+    const deleted = designed.kind === 'group' && real.kind === 'group' && deletedService(designed, real);
+    if (deleted) return problem('resource', deleted.name, 'missing');
     return own.find(({ state }) => state === 'paused');
   };
 

@@ -131,6 +131,9 @@ describe('the daily check', () => {
     ['no uplink', 'pair', uplinks('Disconnected', 'Disabled'), '111', 'SQL is on a virtual switch without a network'],
     ['no uplink on an idle node', 'pair', { ...off, ...uplinks('Disconnected') }, '111', 'loss of HV02: HV01 has no link'],
     ['no link to a network', 'pair', { 'Nodes.0.Adapters': [{ Adapter: 'P1', SwitchName: 'VMs' }, { Adapter: 'P2', Status: 'Disconnected', Address: ['10.9.0.1'] }], 'Networks.2': { Name: 'Other', Role: 'Cluster', State: 'Up' }, 'NetworkInterfaces.4': { Node: 'HV01', Network: 'Other', State: 'Up', Address: '10.9.0.1' } }, '000', 'HV01 has lost network Other'],
+    ['an unplugged switch without VMs', 'cabled', { ...uplinks('Up', 'Up'), 'Nodes.0.Adapters.2': { Adapter: 'P9', SwitchName: 'Lab', Status: 'Disconnected' } }, '000', 'survives'],
+    ['a stopped file server beside a task', 'pair', { ...database({ Engine: 'Offline' }), 'Resources.8.ResourceType': 'File Server' }, '111', 'has an outage'],
+    ['a role whose service is deleted', 'role', Object.fromEntries(Object.entries(database({}, { State: 'Online' })).slice(0, 4)), '001', 'resource Agent'],
     ['working cables', 'cabled', uplinks('Up', 'Up'), '000', 'survives'],
     ['a dead uplink of another name', 'cabled', uplinks('Up', 'Up', 'Disconnected'), '011', 'the switch of P3 on HV01 is unknown'],
     ['dead uplinks to one switch', 'cabled', { ...uplinks('Disconnected', 'Up'), 'Nodes.1.Adapters': uplinks('Disconnected', 'Up')['Nodes.0.Adapters'] }, '011', 'S2: HV01 and HV02 have no link on adapter P1'],
@@ -162,6 +165,8 @@ describe('the daily check', () => {
         OwnerGroup: 'Files',
         DependencyExpression: '[Lun]',
       },
+      'SharedVolumes.1': { ...secondVolume['SharedVolumes.1'], State: 'Offline' },
+      'Disks.2': secondVolume['Disks.1'],
       'Disks.0.BusType': 'SAS',
       'Disks.1': { Resource: 'Lun', BusType: 'SAS' },
     };

@@ -28,7 +28,7 @@ export interface ClusterHealth {
   readonly notCollected: readonly string[];
   /** The keys of the roles whose `PersistentState` is 1. */
   readonly persistentRoles: ReadonlySet<string>;
-  /** The Cluster Shared Volumes of which the file has the access of the nodes. */
+  /** The online Cluster Shared Volumes of which the file has the access of the nodes. */
   readonly volumesWithAccess: readonly string[];
   /** The node on which each disk resource is online, by its name. */
   readonly diskOwners: ReadonlyMap<string, string>;
@@ -181,7 +181,7 @@ export function readHealth(tables: Tables, records: ClusterRecords): ClusterHeal
     persistentRoles: new Set(records.groups.filter(isPersistent).map((role) => recordName(role).toLowerCase())),
     volumesWithAccess: records
       .all('SharedVolumes')
-      .filter(hasAccess)
+      .filter((volume) => hasAccess(volume) && stateOf(volume, 'resource') === 'online')
       .map((volume) => recordName(volume)),
     diskOwners: new Map(onlineDisks.map((disk) => [recordName(disk), recordName(disk, 'OwnerNode')])),
     uplinks: findUplinks(records),

@@ -23,8 +23,12 @@ function isOfMachine(resource: Fields): boolean {
   return ['virtual machine', 'virtual machine configuration'].includes(resourceTypeKey(resource));
 }
 
-function isDatabase(resource: Fields): boolean {
-  return ['sql server', availabilityGroupType.toLowerCase()].includes(resourceTypeKey(resource));
+/** The types of resources for which a role exists. If it has several, the earliest in this list decides. */
+const mainTypes = ['sql server', availabilityGroupType.toLowerCase(), 'file server', 'scale out file server'];
+
+function mainResourcesOf(resources: readonly Fields[]): readonly Fields[] {
+  const type = mainTypes.find((main) => resources.some((resource) => resourceTypeKey(resource) === main));
+  return resources.filter((resource) => resourceTypeKey(resource) === type);
 }
 
 function isDown(resource: Fields): boolean {
@@ -73,8 +77,9 @@ function otherRoleProblems(role: Fields, records: readonly Fields[]): readonly P
   const isOnline = ({ record }: { readonly record: Fields }): boolean => isMoving || !isDown(record);
   const lost = missingResources(resources, isOnline).map(({ record }) => record);
   if (lost.length === 0) return stateProblems(role);
-  // A share or a telemetry service beside a database does not replace it.
-  const serves = resourcesLostBy({ resources }, isOnline, () => true).length > 0 && !lost.some(isDatabase);
+  // A telemetry service or a task for shadow copies does not replace the main resource.
+  const serves =
+    resourcesLostBy({ resources }, isOnline, () => true).length > 0 && !mainResourcesOf(records).some(isDown);
   const hasFailed = !serves && (state === 'failed' || lost.some(hasResourceFailed));
   return [
     problem('group', name, hasFailed ? 'failed' : 'partial_online', !serves),

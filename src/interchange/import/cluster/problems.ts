@@ -5,7 +5,7 @@ import { formatSome } from '../../../util/text';
 import { plainText } from '../draft';
 import { entryOf, enumProperty, flagProperty, recordsProperty, textProperty, type Fields } from '../read/record';
 import { networkRoles } from './nodes';
-import type { ClusterRecords } from './records';
+import { type ClusterRecords, connectedSwitches } from './records';
 import { resourceTypeKey } from './resources';
 import { witnessOf } from './settings';
 import { hasLostLink, hasLostUplinks, networksOfAdapter, usableSwitches } from './switches';
@@ -88,11 +88,15 @@ function networkProblems(records: ClusterRecords, downNodes: readonly string[]):
 
 /** An adapter that nothing uses needs no link. */
 function linkProblems(records: ClusterRecords, node: Fields): readonly Problem[] {
-  const isUsed = (adapter: Fields): boolean =>
-    textProperty(adapter, 'SwitchName', 'Team') !== undefined || networksOfAdapter(records, node, adapter).length > 0;
-  const adapters = recordsProperty(node, 'Adapters').filter(hasLostLink).filter(isUsed);
-  const switches = usableSwitches(records, node).filter((name) => hasLostUplinks(node, name));
   const networksOf = (adapter: Fields): readonly string[] => networksOfAdapter(records, node, adapter);
+  const hasMachines = (name: string | undefined): boolean =>
+    records.machines.some((machine) =>
+      connectedSwitches(machine)?.some((own) => own.toLowerCase() === name?.toLowerCase()),
+    );
+  const isUsed = (adapter: Fields): boolean =>
+    hasMachines(textProperty(adapter, 'SwitchName')) || networksOf(adapter).length > 0;
+  const adapters = recordsProperty(node, 'Adapters').filter(hasLostLink).filter(isUsed);
+  const switches = usableSwitches(records, node).filter((name) => hasLostUplinks(node, name) && hasMachines(name));
   // The cluster may not have noticed yet that a network has no link left.
   const linked = recordsProperty(node, 'Adapters')
     .filter((adapter) => !hasLostLink(adapter))
