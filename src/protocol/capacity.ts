@@ -44,7 +44,7 @@ export interface CapacityValues {
   readonly newCores?: number | undefined;
   /** Whether the row with today's drives is selected. */
   readonly keepsDrives?: boolean | undefined;
-  /** Whether the row with more memory in today's nodes is selected. */
+  /** Whether the row with more memory in today's nodes is selected. Undefined: only if the nodes are unequal. */
   readonly keepsNodes?: boolean | undefined;
   /** The size that the user has typed. It stays in the table while another is selected. */
   readonly otherMemory?: number | undefined;
@@ -119,6 +119,8 @@ export interface CapacityHosts {
   readonly size: NodeSizeView;
   /** False if a load is unknown, so that only the number of nodes is calculated. */
   readonly isSized: boolean;
+  /** Whether the answer is today's nodes with more memory. */
+  readonly keepsNodes?: boolean | undefined;
   readonly hasMachines: boolean;
   /** Whether some number of these nodes is enough. */
   readonly isEnough: boolean;

@@ -25,7 +25,7 @@ function selectedRow({ part, values, hosts }: AlternativesProps): AlternativeRow
   const { newMemory, newCores = hosts.size.cores } = values;
   const rows = part?.rows ?? [];
   const extension = rows.find(({ origin }) =>
-    origin === 'drives' ? values.keepsDrives : origin === 'upgrade' && values.keepsNodes,
+    origin === 'drives' ? values.keepsDrives : origin === 'upgrade' && (values.keepsNodes ?? hosts.keepsNodes),
   );
   const own = newMemory === undefined && (extension ?? rows.find(({ origin }) => origin === 'design'));
   if (own) return own;
@@ -33,7 +33,7 @@ function selectedRow({ part, values, hosts }: AlternativesProps): AlternativeRow
   return same.find(({ origin }) => origin === 'usual' || origin === 'typed') ?? same[0];
 }
 
-function sizingKey({ newMemory, newCores, keepsDrives = false, keepsNodes = false }: CapacityValues): string {
+function sizingKey({ newMemory, newCores, keepsDrives = false, keepsNodes }: CapacityValues): string {
   return JSON.stringify([newMemory, newCores, keepsDrives, keepsNodes]);
 }
 
@@ -80,7 +80,7 @@ export function Alternatives(props: AlternativesProps): VNode {
       newMemory: newSize?.memory,
       newCores: newSize?.cores ?? undefined,
       keepsDrives: origin === 'drives' || undefined,
-      keepsNodes: origin === 'upgrade' || undefined,
+      keepsNodes: newSize ? undefined : origin === 'upgrade',
     });
   };
   const columns = numberColumns.filter(([key]) => part?.rows.some((row) => row[key]));

@@ -10,7 +10,6 @@ import { mapProgress } from '../../util/slices';
 import { servicesOf } from '../failures/services';
 import type { Progress } from '../progress';
 import { findDecidingMachine, type DecidingMachine } from './decisive';
-import { drivesInEachNode } from './drives';
 import { hostsNeeded, lacksMemory, limitingFactorOf, type HostsNeeded } from './hosts-needed';
 import { fewestCores, LowerBounds, newNodesRequest, perCoreOf } from './new-nodes';
 import { NodeCounts } from './node-counts';
@@ -19,6 +18,7 @@ import {
   comparePurchases,
   criteria,
   isAsGood,
+  isNoWorse,
   keepsAll,
   purchaseFor,
   purchaseOf,
@@ -148,22 +148,8 @@ function* withDecidingMachine(
 
 /** Checks whether other nodes are better than an answer in nothing. A stricter limit for processors counts as better. */
 export function isNoBetter(other: HostsNeeded, answer: HostsNeeded): boolean {
-  const purchase = purchaseOf(other);
   const processors = processorSupply(answer.built, { ...answer, perCore: perCoreOf(other) })?.virtual ?? -1;
-  const drawbacks: readonly ((nodes: HostsNeeded) => number)[] = [
-    ({ built }) => built.nodes.all.length * (drivesInEachNode(built) ?? 0),
-    ({ preempts }) => Number(preempts),
-    ({ withoutWitness }) => Number(withoutWitness !== undefined),
-    ({ resiliencyChanges }) => resiliencyChanges.length,
-    ({ givenUp }) => givenUp.length,
-    ({ lostTargets }) => lostTargets.length,
-  ];
-  return (
-    purchase !== undefined &&
-    isAsGood(purchaseOf(answer), purchase) &&
-    processors >= answer.totals.processors &&
-    drawbacks.every((amountIn) => amountIn(answer) <= amountIn(other))
-  );
+  return processors >= answer.totals.processors && isNoWorse(answer, other);
 }
 
 /**

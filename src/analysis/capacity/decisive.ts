@@ -12,7 +12,7 @@ import { ratioFor, usualPerCore } from '../../model/processors';
 import { distinct, present } from '../../util/arrays';
 import { initiallyRunningMachines } from '../failures/services';
 import type { Progress } from '../progress';
-import { withReserve, type NodeSize } from './equal-nodes';
+import { withRecommendedReserve, withReserve, type NodeSize } from './equal-nodes';
 import { fewerNodes, hostsNeeded, limitingDevices, limitingFactorOf, type HostsNeeded } from './hosts-needed';
 import { findGivenUp, fullRecoveries, type GivenUp } from './location-losses';
 import { NodeCounts } from './node-counts';
@@ -306,10 +306,12 @@ export function* findRemarks(
   const ifMore = (other: HostsNeeded | undefined): HostsNeeded | undefined =>
     other && (other.count ?? Infinity) > count ? other : undefined;
 
-  const reserve = recommendedReserve(node.memory);
-  const isReserveLow = chosen.reserve === undefined && node.reserve < reserve && totals.running > 0;
+  const keepsLess = built.nodes.all.some(
+    ({ values }) => values.memory_reserve < recommendedReserve(values.memory ?? 0),
+  );
+  const isReserveLow = chosen.reserve === undefined && keepsLess && totals.running > 0;
   const withRecommended = isReserveLow
-    ? yield* hostsNeeded(cluster, { ...needed, node: withReserve(node, reserve) })
+    ? yield* hostsNeeded(cluster, { ...needed, node: withRecommendedReserve(node) })
     : undefined;
 
   const usual = { ...needed, ratio: ratioFor(node, usualPerCore) };

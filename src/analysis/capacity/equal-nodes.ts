@@ -27,7 +27,10 @@ function largestNode(nodes: readonly ClusterNode[]): ClusterNode | undefined {
 export interface OwnSizes {
   /** A node with less memory gets this much. */
   readonly minMemory?: number;
-  readonly reserve?: number | undefined;
+  /** `recommended`: each node keeps at least what is recommended for its memory. */
+  readonly reserve?: number | 'recommended' | undefined;
+  /** The key of the node whose size further nodes get. Undefined: the largest in their site or rack. */
+  readonly furtherLike?: string;
 }
 
 /** The size of a node. Memory in bytes. */
@@ -45,6 +48,11 @@ export interface NodeSize {
 
 export function withReserve(size: NodeSize, reserve: number): NodeSize {
   return { ...size, reserve, own: size.own && { ...size.own, reserve } };
+}
+
+export function withRecommendedReserve(size: NodeSize): NodeSize {
+  const reserve = Math.max(size.reserve, recommendedReserve(size.memory));
+  return { ...size, reserve, own: size.own && { ...size.own, reserve: 'recommended' } };
 }
 
 /** Raises the memory of a node. A reserve that follows the recommendation grows with it. */
@@ -193,13 +201,16 @@ function withLocations(cluster: Cluster, tolerance: Tolerance): Cluster {
 /** A node that states no processors needs those of the others, or else no processors would be counted. */
 function sizeInAnswer({ values }: ClusterNode, size: NodeSize): NodeSize {
   if (!size.own) return size;
-  const { minMemory = 0, reserve = values.memory_reserve } = size.own;
+  const { minMemory = 0, reserve: chosen } = size.own;
+  const reserve = typeof chosen === 'number' ? chosen : values.memory_reserve;
   const { processors, cores } = coresOf(values) === undefined ? size : values;
-  return withMinMemory({ memory: values.memory ?? 0, reserve, processors, cores }, minMemory);
+  const own = withMinMemory({ memory: values.memory ?? 0, reserve, processors, cores }, minMemory);
+  return chosen === 'recommended' ? withRecommendedReserve(own) : own;
 }
 
-function resized(node: ClusterNode, id: number, size: NodeSize): ClusterNode {
-  const { memory, reserve, processors, cores } = sizeInAnswer(node, size);
+function resized({ nodes }: Cluster, node: ClusterNode, id: number, size: NodeSize): ClusterNode {
+  const model = nodes.get(node.key) ?? nodes.get(size.own?.furtherLike) ?? node;
+  const { memory, reserve, processors, cores } = sizeInAnswer(model, size);
   return { ...node, id, values: { ...node.values, memory, memory_reserve: reserve, processors, cores, state: 'up' } };
 }
 
@@ -207,7 +218,7 @@ function resized(node: ClusterNode, id: number, size: NodeSize): ClusterNode {
 export function withOneMoreNode(cluster: Cluster, size: NodeSize): Cluster {
   const existing = cluster.nodes.all;
   const added = addedNodes(cluster, 1);
-  const nodes = [...existing, ...added.map(({ node }) => resized(node, existing.length + 1, size))];
+  const nodes = [...existing, ...added.map(({ node }) => resized(cluster, node, existing.length + 1, size))];
   return withOtherNodes(cluster, nodes, added);
 }
 
@@ -230,7 +241,7 @@ export function equalNodes(design: Cluster, tolerance: Tolerance): EqualNodes {
     const removed = removable.slice(0, Math.max(0, existing.length - count));
     const added = further.slice(0, Math.max(0, count - existing.length));
     const nodes = [...existing.filter((node) => !removed.includes(node)), ...added.map(({ node }) => node)].map(
-      (node, index) => resized(node, index + 1, size),
+      (node, index) => resized(cluster, node, index + 1, size),
     );
     return withNewResiliency(withChosenHosts(withOtherNodes(unplaced, nodes, added)));
   };

@@ -1,6 +1,7 @@
 /** What an answer has the user buy, and how two purchases compare. */
 import { coresOf } from '../../model/processors';
 import { sumBy } from '../../util/arrays';
+import { drivesInEachNode } from './drives';
 import type { HostsNeeded } from './hosts-needed';
 
 /** What an alternative takes. Less is better in each. Memory in bytes. */
@@ -46,6 +47,25 @@ export function byFewestCores(needed: HostsNeeded, other: HostsNeeded): number {
   const first = purchaseOf(needed);
   const second = purchaseOf(other);
   return first && second ? comparePurchases(first, second) : Number(!first) - Number(!second);
+}
+
+const drawbacks: readonly ((nodes: HostsNeeded) => number)[] = [
+  ({ built }) => built.nodes.all.length * (drivesInEachNode(built) ?? 0),
+  ({ preempts }) => Number(preempts),
+  ({ withoutWitness }) => Number(withoutWitness !== undefined),
+  ({ resiliencyChanges }) => resiliencyChanges.length,
+  ({ givenUp }) => givenUp.length,
+  ({ lostTargets }) => lostTargets.length,
+];
+
+/** Checks whether an answer buys no more than another, and gives up no more. */
+export function isNoWorse(answer: HostsNeeded, other: HostsNeeded): boolean {
+  const purchase = purchaseOf(other);
+  return (
+    purchase !== undefined &&
+    isAsGood(purchaseOf(answer), purchase) &&
+    drawbacks.every((amountIn) => amountIn(answer) <= amountIn(other))
+  );
 }
 
 /** Checks whether an answer has enough nodes, and gives up no recovery and no target. */

@@ -1,13 +1,14 @@
 /** Judges the nodes that a design has by the same test as new ones, and finds the least that they lack. */
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, mbPerGb, serverMemoryGb, soldMemoryMb } from '../../model/memory';
-import { distinct } from '../../util/arrays';
+import { coresOf } from '../../model/processors';
+import { distinct, unique } from '../../util/arrays';
 import type { Progress } from '../progress';
 import { hasEqualNodes, withMinMemory } from './equal-nodes';
 import { hostsNeeded, lacksMemory, limitingFactorOf, type HostsNeeded, type SizingRequest } from './hosts-needed';
 import { mustKeep } from './lost-targets';
 import { hasTodaysHardware } from './node-counts';
-import { keepsAll } from './purchase';
+import { isNoWorse, keepsAll } from './purchase';
 import { processorSupply } from './resources';
 import type { Tolerance } from './tolerance';
 import { isLoadKnown } from './uncounted';
@@ -42,9 +43,35 @@ function* findUpgrade(
   return undefined;
 }
 
+/** Gives the further nodes of an answer the smallest size of the design with which the same number is enough. */
+function* withSmallestFurtherNodes(
+  cluster: Cluster,
+  needed: HostsNeeded,
+  tolerance: Tolerance,
+): Generator<Progress, HostsNeeded, undefined> {
+  const { count = 0, node, built, corrections = [] } = needed;
+  if (!node.own || count <= cluster.nodes.all.length || !isLoadKnown(cluster)) return needed;
+  const sizes = built.nodes.all.map(({ key, values }) => ({
+    key,
+    mb: soldMemoryMb((values.memory ?? 0) / bytesPerMb),
+    cores: coresOf(values) ?? 0,
+  }));
+  const further = sizes.slice(cluster.nodes.all.length);
+  const smaller = unique(sizes, ({ mb, cores }) => `${mb} ${cores}`)
+    .filter(({ mb, cores }) => mb > 0 && further.some((size) => mb < size.mb || cores < size.cores))
+    .toSorted((left, right) => left.cores - right.cores || left.mb - right.mb);
+  for (const { key } of smaller) {
+    const requirements = { ...needed, node: { ...node, own: { ...node.own, furtherLike: key } } };
+    if (yield* lacksMemory(cluster, requirements, count)) continue;
+    const other = yield* hostsNeeded(cluster, { ...requirements, ...tolerance });
+    if (isNoWorse(other, needed) && (other.corrections?.length ?? 0) <= corrections.length) return other;
+  }
+  return needed;
+}
+
 /** The ways to have enough nodes. */
 export interface NodeOptions {
-  /** The fewest nodes of one size, or the unequal nodes of the design with the fewest further ones. */
+  /** The fewest nodes of one size, or the unequal nodes of the design with the fewest further ones, or else with more memory. */
   readonly needed: HostsNeeded;
   /** The nodes of the design, if their number, memory and cores are enough. They can still lack drives or a witness. */
   readonly today: HostsNeeded | undefined;
@@ -68,7 +95,7 @@ function* verifyToday(
   return today.count === undefined ? undefined : today;
 }
 
-/** Unequal nodes are only made equal if a size is chosen, or if further nodes do not help. */
+/** Unequal nodes are only made equal if a size is chosen, or if neither further nodes nor more memory help. */
 export function* findNodeOptions(
   cluster: Cluster,
   request: SizingRequest,
@@ -79,18 +106,26 @@ export function* findNodeOptions(
   const needed = yield* hostsNeeded(cluster, own ? { ...request, node: { ...request.node, own } } : request);
   if (!hasTodaysHardware(cluster, needed)) return { needed, today: undefined, upgrade: undefined };
   if (own && !keepsAsked(needed, tolerance)) {
+    const upgrade = yield* findUpgrade(cluster, needed, tolerance);
+    if (upgrade) return { needed: upgrade, today: undefined, upgrade: undefined };
     const equal = yield* hostsNeeded(cluster, request);
     if (needed.count === undefined || keepsAsked(equal, tolerance))
-      return { needed: equal, today: undefined, upgrade: yield* findUpgrade(cluster, needed, tolerance) };
+      return { needed: equal, today: undefined, upgrade: undefined };
   }
   const today = areEqual || own ? yield* verifyToday(cluster, request, needed) : undefined;
-  return { needed, today, upgrade: today ? undefined : yield* findUpgrade(cluster, needed, tolerance) };
+  const upgrade = today ? undefined : yield* findUpgrade(cluster, needed, tolerance);
+  return { needed: yield* withSmallestFurtherNodes(cluster, needed, tolerance), today, upgrade };
 }
 
 /** Like `keepsAll`, but only for the losses and targets that the nodes are counted for. */
 function keepsAsked({ count, kept, targets, lostTargets }: HostsNeeded, asked: Tolerance): boolean {
   const losesTarget = targets !== undefined && lostTargets.some((target) => mustKeep(targets, target));
   return count !== undefined && kept?.length === asked.kept?.length && !losesTarget;
+}
+
+/** Returns the nodes that are shown and written unless others are chosen. For equal nodes, these are the fewest of their size. */
+export function defaultNodes({ needed, upgrade }: NodeOptions): HostsNeeded {
+  return upgrade?.node.own ? upgrade : needed;
 }
 
 /** More memory counts as a smaller purchase than a further node, which also needs licenses. */

@@ -8,6 +8,7 @@ import type { HostsNeeded } from '../capacity/hosts-needed';
 import { createLimitFinder } from '../capacity/limit';
 import { findLostTargets, type LostTarget, mustKeep, withUnlimitedReplicaServers } from '../capacity/lost-targets';
 import type { ExplainedSizing, SizingChoices } from '../capacity/sizing';
+import { defaultNodes } from '../capacity/todays-nodes';
 import { FailureSimulator } from '../failures/simulator';
 import { withOwners } from '../placement/with-owners';
 import { resultKey } from '../targets/misses';
@@ -102,8 +103,8 @@ export interface QuestionedSizing extends ExplainedSizing {
 
 /** Adds the questions to an answer that has its remarks already. */
 export function* withCapacityQuestions(cluster: Cluster, sizing: ExplainedSizing): Work<Required<QuestionedSizing>> {
-  const { needed, remarks } = sizing;
-  const questions = yield* capacityQuestions(cluster, needed);
+  const { remarks } = sizing;
+  const questions = yield* capacityQuestions(cluster, defaultNodes(sizing));
   const recommendedReserve = questions.some(isAboutReserve) ? undefined : remarks.recommendedReserve;
   return { ...sizing, remarks: { ...remarks, recommendedReserve }, questions };
 }

@@ -7,7 +7,7 @@ import { writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader, type Design } from '../../model/design';
 import type { ClusterNode, Scenario } from '../../model/elements';
-import { coresOf } from '../../model/processors';
+import { coresOf, logicalProcessorsOf } from '../../model/processors';
 import { freeSpaceOf } from '../../model/free-space';
 import { quorumSetup } from '../../model/quorum';
 import { distinct, groupBy } from '../../util/arrays';
@@ -134,8 +134,15 @@ const removeOwners: Step = (design) => ({
 
 /** Returns the attributes in which a further node differs from the one that it copies. */
 function differences({ values }: ClusterNode, model: ClusterNode): WrittenValues {
-  const { devices = [], node_weight: weight } = values;
+  const { devices = [], node_weight: weight, memory, memory_reserve: reserve } = values;
+  const cores = coresOf(values);
+  const processors = logicalProcessorsOf(values);
   return {
+    ...(memory && memory !== model.values.memory && { memory: writeSize(memory) }),
+    ...(reserve !== model.values.memory_reserve && { memory_reserve: writeSize(reserve) }),
+    ...(cores && cores !== model.values.cores && { cores: String(cores) }),
+    ...(processors &&
+      processors !== logicalProcessorsOf({ ...model.values, cores }) && { processors: String(processors) }),
     ...(weight !== model.values.node_weight && { node_weight: String(weight) }),
     ...(devices.length !== (model.values.devices?.length ?? 0) && {
       devices: `[${devices.map(writeString).join(', ')}]`,

@@ -30,6 +30,7 @@ import {
   type ExplainedSizing,
   type SizingChoices,
 } from '../../analysis/capacity/sizing';
+import { defaultNodes } from '../../analysis/capacity/todays-nodes';
 import { isLoadKnown, uncountedIn } from '../../analysis/capacity/uncounted';
 import { possibleFaults } from '../../analysis/failures/faults';
 import { exemptServices } from '../../analysis/failures/services';
@@ -174,7 +175,7 @@ function alternativeReport({ needed, origin }: Alternative): object {
     total_memory: purchase ? toMb(purchase.memory) : null,
     limited_by: limitingFactorOf(needed) ?? null,
     typed: origin === 'typed',
-    todays_nodes: origin === 'upgrade',
+    todays_nodes: needed.keepsNodes === true,
     gives_up: givenUpReport(needed),
     missed_targets: lostTargetsReport(needed),
   };
@@ -274,7 +275,7 @@ function nodesToOrder(design: Design, call: CapacityCall, onProgress: OnProgress
   const { cluster } = design;
   const choices = { ...sizingChoices(call), isNew: isSizeTyped(call) };
   return cluster.nodes.all.length === 0 || !(choices.isNew || hasEqualNodes(cluster))
-    ? runWithProgress(sizeDesign(design, choices), 'Nodes needed', onProgress).needed
+    ? defaultNodes(runWithProgress(sizeDesign(design, choices), 'Nodes needed', onProgress))
     : runWithProgress(hostsNeeded(cluster, sizingRequest(cluster, choices)), 'Nodes needed', onProgress);
 }
 
@@ -290,7 +291,7 @@ function compareSizes(
   const { failures, kinds, growth, freeSpace, perCore, hostReserve: reserve } = call;
   const work = findAlternatives(cluster, { failures, kinds, growth, freeSpace, perCore, reserve });
   const usual = runWithProgress(work, 'Other sizes of nodes', onProgress);
-  if (!isSizeTyped(call)) return listAlternatives(usual, rowsOfAnswer(design.cluster, sizing), sizing.needed);
+  if (!isSizeTyped(call)) return listAlternatives(usual, rowsOfAnswer(design.cluster, sizing), defaultNodes(sizing));
   const needed = call.hostCores === undefined ? nodesToOrder(design, call, onProgress) : sizing.needed;
   return listAlternatives(usual, [{ origin: 'typed', needed }], needed);
 }
@@ -331,7 +332,7 @@ function answersOf(design: Design, call: CapacityCall, reader: DesignReader, onP
   const part = <T>(name: string, begin: () => Generator<Progress, T, undefined>): (() => T) =>
     lazy(() => runWithProgress(begin(), name, onProgress));
   const sizing = part('Nodes needed', () => sizeDesign(design, choices));
-  const questions = part('Open questions', () => capacityQuestions(cluster, sizing().needed, choices));
+  const questions = part('Open questions', () => capacityQuestions(cluster, defaultNodes(sizing()), choices));
   // JSON has every remark, even if a question says the same.
   const remarks = part('Remarks', () =>
     remarksBesideQuestions(design, sizing().needed, call.format === 'json' ? [] : questions(), choices),

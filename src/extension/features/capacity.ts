@@ -33,6 +33,6 @@ export const capacityPlan: PlanPageOptions = {
   parseValues: (values): CapacityValues => ({
     ...numbersWithin(values, limits),
     ...(values['keepsDrives'] === true && { keepsDrives: true }),
-    ...(values['keepsNodes'] === true && { keepsNodes: true }),
+    ...(typeof values['keepsNodes'] === 'boolean' && { keepsNodes: values['keepsNodes'] }),
   }),
 };

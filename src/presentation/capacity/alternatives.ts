@@ -2,6 +2,7 @@
 import { isNoBetter, type UsualNodes } from '../../analysis/capacity/alternatives';
 import type { DecidingMachine } from '../../analysis/capacity/decisive';
 import { drivesInEachNode } from '../../analysis/capacity/drives';
+import { hasEqualNodes } from '../../analysis/capacity/equal-nodes';
 import { limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { perCoreOf } from '../../analysis/capacity/new-nodes';
 import { byFewestCores, isAsGood, keepsAll, minLicensedCores, purchaseOf } from '../../analysis/capacity/purchase';
@@ -28,6 +29,8 @@ export interface Alternative {
   readonly needed: HostsNeeded;
   readonly origin: AlternativeRow['origin'];
   readonly decidedBy?: DecidingMachine | undefined;
+  /** Whether the unequal nodes of the design all get the size of the largest. */
+  readonly makesEqual?: boolean;
 }
 
 /** Checks whether two answers would have one buy the same. */
@@ -44,6 +47,13 @@ export function isSameAnswer(one: HostsNeeded, other: HostsNeeded): boolean {
   return keyOf(one) === keyOf(other);
 }
 
+/** Returns the row of the answer for a design. */
+export function designRow(cluster: Cluster, needed: HostsNeeded): Alternative {
+  if (cluster.nodes.all.length === 0) return { origin: 'usual', needed };
+  if (needed.keepsNodes) return { origin: 'upgrade', needed };
+  return { origin: 'design', needed, makesEqual: !needed.node.own && !hasEqualNodes(cluster) };
+}
+
 /** Returns the other ways to extend today's nodes: more memory in place of nodes, and more nodes in place of drives. */
 export function extensionRows({ upgrade, remarks }: ExplainedSizing): readonly Alternative[] {
   return [
@@ -54,13 +64,13 @@ export function extensionRows({ upgrade, remarks }: ExplainedSizing): readonly A
 
 /**
  * Returns the rows that a printed table has beside the usual sizes. The answer for a design is among them if it proposes
- * new nodes, or adds drives: its row is then compared with the one for today's drives.
+ * new nodes or more memory, or adds drives: its row is then compared with the one for today's drives.
  */
-export function rowsOfAnswer({ nodes }: Cluster, sizing: ExplainedSizing): readonly Alternative[] {
+export function rowsOfAnswer(cluster: Cluster, sizing: ExplainedSizing): readonly Alternative[] {
   const { needed } = sizing;
   const others = extensionRows(sizing);
-  if (nodes.all.length === 0) return [{ origin: 'usual', needed }, ...others];
-  return needed.addedDrives.length > 0 ? [{ origin: 'design', needed }, ...others] : others;
+  const row = designRow(cluster, needed);
+  return row.origin !== 'design' || needed.addedDrives.length > 0 ? [row, ...others] : others;
 }
 
 /**
@@ -115,17 +125,18 @@ export function nodeSizeView({ node }: HostsNeeded): NodeSizeView {
   return { memory: node.memory / sizeUnits.GB, cores: coresOf(node) ?? null };
 }
 
-function alternativeRow({ needed, origin }: Alternative): AlternativeRow {
+function alternativeRow({ needed, origin, makesEqual }: Alternative): AlternativeRow {
   const { count, node, withoutWitness } = needed;
   const [purchase, cores] = [purchaseOf(needed), coresOf(node)];
   const sizes = needed.built.nodes.all.map(({ values }) => values);
+  const label = makesEqual ? 'all like the largest' : originLabels[origin];
   return {
     origin,
     size: nodeSizeView(needed),
     nodes: count === undefined ? 'none' : formatNumber(count),
     remark: [
       ...(withoutWitness ? ['and a witness'] : []),
-      ...(originLabels[origin] ? [originLabels[origin]] : []),
+      ...(label ? [label] : []),
       ...(needed.corrections ? ['with added settings'] : []),
       ...(needed.resiliencyChanges.length > 0 ? ['with new volumes'] : []),
       ...(needed.preempts ? ['with preemption'] : []),

@@ -64,10 +64,20 @@ export function describeNodeChanges(design: Cluster, { built }: HostsNeeded): st
   );
 }
 
-/** Returns `384 GB of memory in each of your 3 nodes`. */
+/** Returns `384 GB of memory in each of your 3 nodes`; empty if nothing changes. */
 export function formatUpgrade(design: Cluster, { built, withoutWitness, corrections }: HostsNeeded): string {
-  const parts = [...groupBy(nodeChanges(design, built), ({ needs }) => needs)].map(([needs, changes]) => {
-    const names = changes.flatMap((change) => change.names);
+  const lacking = design.nodes.all.flatMap((node) => {
+    const before = partsOf(design, node);
+    const after = present(built.nodes.get(node.key)).flatMap((changed) => partsOf(built, changed));
+    return after.flatMap((part) => (part && !before.includes(part) ? { name: node.name, part } : []));
+  });
+  const byPart = [...groupBy(lacking, ({ part }) => part)].map(([part, nodes]) => ({
+    part,
+    names: nodes.map(({ name }) => name),
+  }));
+  const parts = [...groupBy(byPart, ({ names }) => names.join()).values()].map((same) => {
+    const [{ names }] = same;
+    const needs = formatList(same.map(({ part }) => part));
     const nodes = names.length === design.nodes.all.length ? `your ${names.length} nodes` : formatSome(names);
     return `${needs} in ${names.length > 1 ? `each of ${nodes}` : formatList(names)}`;
   });

@@ -2,6 +2,7 @@
 import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
 import { perCoreOf } from '../../analysis/capacity/new-nodes';
 import { sizingRequest, type ExplainedSizing } from '../../analysis/capacity/sizing';
+import { defaultNodes } from '../../analysis/capacity/todays-nodes';
 import { isLoadKnown } from '../../analysis/capacity/uncounted';
 import type { QuestionedSizing } from '../../analysis/questions/capacity';
 import type { Cluster } from '../../model/cluster';
@@ -80,7 +81,8 @@ function pageVerdict(cluster: Cluster, sizing: ExplainedSizing): PageVerdictView
 
 /** Returns the view of the nodes and storage that the design needs. */
 export function hostsNeededView(cluster: Cluster, sizing: QuestionedSizing, values: CapacityValues): CapacityHosts {
-  const { needed, questions = [] } = sizing;
+  const { questions = [] } = sizing;
+  const needed = defaultNodes(sizing);
   const { settings } = cluster;
   const form = sizingForm(cluster, needed);
   const isSized = isLoadKnown(cluster);
@@ -97,6 +99,7 @@ export function hostsNeededView(cluster: Cluster, sizing: QuestionedSizing, valu
     settings: { growth: stated('growth'), freeSpace: stated('free_space'), perCore: stated('processors_per_core') },
     drives: drivesForm(cluster),
     size: nodeSizeView(needed),
+    keepsNodes: needed.keepsNodes,
     isSized,
     hasMachines: cluster.virtualMachines.all.length > 0,
     isEnough: needed.count !== undefined,

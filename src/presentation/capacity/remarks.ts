@@ -74,8 +74,8 @@ export function describeStopped({ built, count }: HostsNeeded): string | undefin
 }
 
 /** Names the disks of the design that are too small for its growth and free space; undefined if there are none. */
-export function describeSmallDisks({ built, totals, growth, freeSpace }: HostsNeeded): string | undefined {
-  const disks = tooSmallDisks(built, totals).map(({ name, size }) => `${name} needs ${formatToBuy(size)}`);
+export function describeSmallDisks({ built, totals, growth, freeSpace }: HostsNeeded, unit = ''): string | undefined {
+  const disks = tooSmallDisks(built, totals).map(({ name, size }) => `${name} needs ${formatToBuy(size)}${unit}`);
   if (disks.length === 0) return undefined;
   return `${growth > 0 ? 'To have space for the growth' : `To keep ${freeSpace}% free`}, ${formatSome(disks)}.`;
 }
@@ -116,8 +116,15 @@ export function describeDecisive(needed: HostsNeeded, one: Decisive): string {
 /** Returns `you need 5 nodes`. */
 function formatOtherNeed(needed: HostsNeeded): string {
   const { count, withoutWitness } = needed;
-  if (count === undefined) return 'no number of these nodes is enough';
+  if (count === undefined)
+    return needed.keepsNodes ? 'these nodes are not enough' : 'no number of these nodes is enough';
   return `you need ${formatCount(count, 'node')}${formatInAll(needed)}${withoutWitness ? ' and a witness' : ''}`;
+}
+
+function describeRecommendedReserve(needed: HostsNeeded): string {
+  const reserves = needed.built.nodes.all.map(({ values }) => values.memory_reserve / bytesPerMb);
+  const range = distinct([Math.min(...reserves), Math.max(...reserves)]).map((mb) => formatMemory(mb));
+  return `With the recommended memory_reserve of ${range.join(' to ')}, ${formatOtherNeed(needed)}.`;
 }
 
 /** No number of nodes helps a virtual machine that has more processors than one of them. */
@@ -172,8 +179,7 @@ export function remarksOf(sizing: ExplainedSizing): readonly string[] {
     todaysDrives && `Without more drives in each node, ${formatOtherNeed(todaysDrives)}.`,
     usualRatio &&
       `With the usual ${usualPerCore} virtual processors for each core, ${formatOtherNeed(usualRatio)}: set processors_per_core.`,
-    recommendedReserve &&
-      `With the recommended memory_reserve of ${formatMemory(recommendedReserve.node.reserve / bytesPerMb)}, ${formatOtherNeed(recommendedReserve)}.`,
+    recommendedReserve && describeRecommendedReserve(recommendedReserve),
     describeTooFewProcessors(needed),
     strongest && describeDecisive(needed, strongest),
   ].flatMap((text) => (text ? [text] : []));

@@ -11,7 +11,7 @@ import { describeDynamicMemory, describeUncountedMemory } from '../verdict';
 import type { Alternative } from './alternatives';
 import { nodeAssumptions } from './assumptions';
 import { describeNodeChanges } from './node-changes';
-import { describeDecisive, describeResiliencyChanges, drawbacksOf, remarksOf } from './remarks';
+import { describeDecisive, describeResiliencyChanges, describeSmallDisks, drawbacksOf, remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import { reasonLines } from './sentences';
 import { formatNeed, sizingVerdict } from './verdict';
@@ -34,9 +34,11 @@ export function orderLead(cluster: Cluster, sizing: ReportedSizing): string {
   const have = cluster.nodes.all.length;
   if (have === 0 || ordered.count === undefined || servicesOf(cluster).length === 0) return '';
   const grown = needed.growth > 0 ? ` after ${needed.growth}% growth` : '';
+  // The table below has the units of vendors.
+  const smallDisks = describeSmallDisks(ordered, ' in Windows');
   if (areNodesEnough(sizing)) {
     const nodes = have === 1 ? 'node of the design is' : `${have} nodes of the design are`;
-    return `The ${nodes} enough${isLoadKnown(cluster) ? '' : ' in number'}${grown}.`;
+    return paragraph(`The ${nodes} enough${isLoadKnown(cluster) ? '' : ' in number'}${grown}.`, smallDisks);
   }
   const changes = paragraph(
     ordered.count !== have && `It has ${formatCount(have, 'node')}, and needs ${ordered.count}.`,
@@ -49,7 +51,11 @@ export function orderLead(cluster: Cluster, sizing: ReportedSizing): string {
     changes,
     upgrade &&
       (needed.count ?? 0) > have &&
-      paragraph(`Without more memory, ${formatNeed(cluster, needed)}.`, describeResiliencyChanges(needed)),
+      paragraph(
+        `Without more memory, ${formatNeed(cluster, needed, { namesStorage: false })}.`,
+        describeResiliencyChanges(needed),
+      ),
+    smallDisks,
   );
 }
 

@@ -4,6 +4,7 @@ import type { Remarks } from '../../analysis/capacity/decisive';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
 import type { Sizing } from '../../analysis/capacity/sizing';
+import { defaultNodes } from '../../analysis/capacity/todays-nodes';
 import { servicesOf } from '../../analysis/failures/services';
 import type { OpenQuestion } from '../../analysis/questions/question';
 import type { Cluster } from '../../model/cluster';
@@ -122,7 +123,7 @@ const remarksBlock: Block = (_, { sizing, remarks }) => [
 
 const tablesBlock: Block = (cluster, { sizing, alternatives }) => {
   if (servicesOf(cluster).length === 0) return [];
-  return [alternativesText(alternatives()), ...tables(sizing().needed)].flatMap(afterEmptyLine).slice(1);
+  return [alternativesText(alternatives()), ...tables(defaultNodes(sizing()))].flatMap(afterEmptyLine).slice(1);
 };
 
 function withoutGrowth({ needed }: Sizing): string {
@@ -154,7 +155,7 @@ const blocksByFirstTopic: Readonly<Record<CapacityTopic, readonly [Block, ...Blo
 };
 
 function assumptionsText(cluster: Cluster, { sizing, alternatives }: CapacityAnswers): Printout {
-  const { needed } = sizing();
+  const needed = defaultNodes(sizing());
   return assumptionLines([
     ...nodeAssumptions(cluster, needed),
     ...[

@@ -13,7 +13,7 @@ import {
   type SizingChoices,
 } from '../../analysis/capacity/sizing';
 import { tooSmallDisks } from '../../analysis/capacity/storage';
-import { smallestPurchase } from '../../analysis/capacity/todays-nodes';
+import { defaultNodes, smallestPurchase } from '../../analysis/capacity/todays-nodes';
 import { isTested, spreadKinds } from '../../analysis/capacity/tolerance';
 import { isLoadKnown, isStorageSized, storageGaps, uncountedIn } from '../../analysis/capacity/uncounted';
 import { possibleFaults } from '../../analysis/failures/faults';
@@ -79,26 +79,27 @@ function formatStorage({ built, totals }: HostsNeeded, isForEachSite: boolean): 
   return `${isPartial ? 'at least ' : ''}${amount}`;
 }
 
-/** Returns the unequal nodes of an answer; only the further ones if it adds some. */
-function formatUnequalNeed(cluster: Cluster, needed: HostsNeeded): string {
-  const { built, withoutWitness } = needed;
-  const drives = formatDriveCounts(built);
+/** Returns what an answer adds to the unequal nodes of a design. */
+function formatAdditions(cluster: Cluster, needed: HostsNeeded): string {
+  const { built, node, withoutWitness } = needed;
+  const all = formatCount(built.nodes.all.length, 'node');
   const added = built.nodes.all.filter(({ key }) => !cluster.nodes.get(key));
+  if (added.length === 0) return formatUpgrade(cluster, needed) || `the ${all} that you have`;
   const [kind] = spreadKinds(built);
+  const drives = formatDriveCounts(built);
+  const model = cluster.nodes.get(node.own?.furtherLike)?.name;
   const further = kind
-    ? `${formatCount(built.nodes.all.length, 'node')} (${formatSpread(needed) ?? ''}), each new one like the largest in its ${kind}`
+    ? `${all} (${formatSpread(needed) ?? ''}), each new one like ${model ?? `the largest in its ${kind}`}`
     : formatNodes(added, 'more node');
-  const parts = [
-    added.length > 0 ? further : formatNodes(built.nodes.all, 'node'),
-    drives && `${drives} in each node`,
-    withoutWitness && 'a witness',
-    formatStorage(needed, nodesInEachSite(needed) !== undefined),
-  ];
-  return parts.filter(Boolean).join(', and ');
+  return [further, drives && `${drives} in each node`, withoutWitness && 'a witness'].filter(Boolean).join(', and ');
 }
 
 /** Returns `you need 6 nodes of 768 GB and 64 cores, and 142 TB of storage`; only the number of nodes if a load is unknown. */
-export function formatNeed(cluster: Cluster, needed: HostsNeeded, lead = 'you need'): string {
+export function formatNeed(
+  cluster: Cluster,
+  needed: HostsNeeded,
+  { lead = 'you need', namesStorage = true } = {},
+): string {
   const { count, node, built, withoutWitness } = needed;
   const drives = count === undefined ? undefined : formatDriveCounts(built);
   const size = isLoadKnown(built) ? formatNodeSize(node, drives) : undefined;
@@ -110,12 +111,12 @@ export function formatNeed(cluster: Cluster, needed: HostsNeeded, lead = 'you ne
   const nodes = `${formatCount(count, 'node')}${withoutWitness ? ' and a witness' : ''}`;
   const spread = formatSpread(needed);
   if (size === undefined) {
-    const space = isStorageSized(built) && formatStorage(needed, false);
+    const space = namesStorage && isStorageSized(built) && formatStorage(needed, false);
     return `${lead} ${space ? `${space}, and ` : ''}${nodes}${drives ? ` with ${drives} in each node` : ''}${spread ? `: ${spread}` : ''}`;
   }
-  if (node.own) return `${lead} ${formatUnequalNeed(cluster, needed)}`;
   const each = nodesInEachSite(needed);
-  const storage = formatStorage(needed, each !== undefined);
+  const storage = namesStorage && formatStorage(needed, each !== undefined);
+  if (node.own) return `${lead} ${formatAdditions(cluster, needed)}${storage ? `, and ${storage}` : ''}`;
   if (each !== undefined && storage)
     return `${lead} ${formatCount(each, 'node')} and ${storage}, with ${size} in each node${withoutWitness ? ', and a witness' : ''}`;
   const parts = [
@@ -146,7 +147,7 @@ export function formatAnswer(cluster: Cluster, sizing: Sizing): string {
   if (today && areNodesEnough(sizing)) return formatEnough(today);
   if (!upgrade) return formatNeed(cluster, needed);
   const memory = `you need ${formatUpgrade(cluster, upgrade)}`;
-  if ((needed.count ?? 0) > cluster.nodes.all.length) return formatNeed(cluster, needed, `${memory}, or`);
+  if ((needed.count ?? 0) > cluster.nodes.all.length) return formatNeed(cluster, needed, { lead: `${memory}, or` });
   return [memory, ...present(formatStorage(upgrade, false))].join(', and ');
 }
 
@@ -303,7 +304,7 @@ function shortTitle(cluster: Cluster, sizing: Sizing): string {
     return count === undefined ? 'Enough only as placed now' : `Enough as placed, else needs ${count} nodes`;
   if (countAsPlaced !== undefined)
     return `Needs ${countAsPlaced} nodes as placed${count === undefined ? '' : `, else ${count}`}; has ${have}`;
-  if (sizing.upgrade)
+  if (sizing.upgrade ?? needed.keepsNodes)
     return `Needs more memory${count !== undefined && count > have ? ` or ${count} nodes` : ''}${grown}`;
   if (count === undefined) return `No number of these nodes is enough${grown}`;
   const nodes = `${formatCount(count, 'node')}${needed.withoutWitness ? ' and a witness' : ''}`;
@@ -334,7 +335,7 @@ export function* capacitySummary(cluster: Cluster): Generator<Progress, Capacity
   return {
     ...verdict,
     title: shortTitle(cluster, sizing),
-    questions: questionViews(cluster, yield* capacityQuestions(cluster, sizing.needed)),
+    questions: questionViews(cluster, yield* capacityQuestions(cluster, defaultNodes(sizing))),
     detail: paragraph(
       `${verdict.title}.`,
       verdict.detail,

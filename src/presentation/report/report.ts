@@ -2,6 +2,7 @@
 import { findAlternatives } from '../../analysis/capacity/alternatives';
 import { sizeDesign } from '../../analysis/capacity/answers';
 import { withNodes } from '../../analysis/capacity/first-nodes';
+import { defaultNodes } from '../../analysis/capacity/todays-nodes';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { inPart, type Progress } from '../../analysis/progress';
 import { capacityQuestions, type QuestionedSizing, remarksBesideQuestions } from '../../analysis/questions/capacity';
@@ -51,7 +52,7 @@ function* sizeForReport(
     alternatives: listAlternatives(
       yield* inPart('Other sizes of nodes', findAlternatives(withNodes(design).cluster, { growth })),
       rowsOfAnswer(design.cluster, sizing),
-      answer.needed,
+      defaultNodes(answer),
     ),
   };
 }

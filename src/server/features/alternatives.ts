@@ -4,6 +4,7 @@ import { answerSizing } from '../../analysis/capacity/answers';
 import { withNodes } from '../../analysis/capacity/first-nodes';
 import { newNodesNeeded } from '../../analysis/capacity/new-nodes';
 import { withUpgradeChosen, type ExplainedSizing } from '../../analysis/capacity/sizing';
+import { defaultNodes } from '../../analysis/capacity/todays-nodes';
 import { isLoadKnown } from '../../analysis/capacity/uncounted';
 import type { NodesNotUsed, UsedNodes } from '../../analysis/capacity/use-nodes';
 import { type QuestionedSizing, withCapacityQuestions } from '../../analysis/questions/capacity';
@@ -15,6 +16,7 @@ import {
   alternativesView,
   describeNodesNotUsed,
   describeUsedNodes,
+  designRow,
   isSameAnswer,
   listAlternatives,
   extensionRows,
@@ -53,11 +55,13 @@ export class NodesPlanner {
   *#selected(values: CapacityValues): PlanWork<ExplainedSizing> {
     if (values.keepsNodes) return withUpgradeChosen(yield* this.#sizing());
     // A size can have been selected before the design got a role of unknown load.
-    return yield* this.#sizing(
+    const sizing = yield* this.#sizing(
       isLoadKnown(this.design.cluster) ? values.newMemory : undefined,
       values.newCores,
       values.keepsDrives,
     );
+    const declinesUpgrade = values.keepsNodes === false && defaultNodes(sizing) === sizing.upgrade;
+    return declinesUpgrade ? { ...sizing, upgrade: undefined } : sizing;
   }
 
   /** Reports the answer at once, and returns it with its open questions. */
@@ -75,19 +79,19 @@ export class NodesPlanner {
   *alternatives(values: CapacityValues): PlanWork<CapacityAlternatives> {
     const { cluster } = withNodes(this.design);
     const { otherMemory, otherCores } = values;
-    const rowOf = (origin: Alternative['origin'], { needed }: ExplainedSizing): Alternative => ({ origin, needed });
+    const typedRow = (sizing: ExplainedSizing): Alternative => ({ origin: 'typed', needed: defaultNodes(sizing) });
     const ofDesign = yield* this.#sizing();
     const own = [
-      ...(otherMemory === undefined ? [] : [rowOf('typed', yield* this.#sizing(otherMemory, otherCores))]),
-      rowOf(cluster === this.design.cluster ? 'design' : 'usual', ofDesign),
+      ...(otherMemory === undefined ? [] : [typedRow(yield* this.#sizing(otherMemory, otherCores))]),
+      designRow(this.design.cluster, ofDesign.needed),
       ...extensionRows(ofDesign),
     ];
-    const selected = rowOf('typed', yield* this.#selected(values));
+    const selected = typedRow(yield* this.#selected(values));
     // A selected row stays, also if other values have made another size better.
     const rowsWith = (usual: readonly UsualNodes[]): readonly Alternative[] => {
-      const rows = listAlternatives(usual, own, ofDesign.needed);
+      const rows = listAlternatives(usual, own, defaultNodes(ofDesign));
       const same = rows.find(({ needed }) => isSameAnswer(needed, selected.needed));
-      if (!same) return listAlternatives(usual, [...own, selected], ofDesign.needed);
+      if (!same) return listAlternatives(usual, [...own, selected], defaultNodes(ofDesign));
       return rows.map((row) => (row === same ? { ...row, needed: selected.needed } : row));
     };
     const usual = yield* this.#usual([], function* () {
@@ -106,7 +110,7 @@ export class NodesPlanner {
   /** Writes the selected nodes into the text of the design. */
   *change(values: CapacityValues): PlanWork<NodesChange | { readonly refused: string }> {
     const { design } = this;
-    const { needed } = yield* this.#selected(values);
+    const needed = defaultNodes(yield* this.#selected(values));
     const key = [needed.node, needed.ratio, needed.keepsDrives, needed.keepsNodes, needed.isNew];
     const used = yield* this.#used(key, () => writeNodes(design, needed));
     if (!('design' in used)) return { refused: describeNodesNotUsed(used) };

@@ -68,8 +68,10 @@ ${machines(6, machine)}`;
   // prettier-ignore
   it.each([
     ['memory = 16GB', 'Your 3 nodes are enough', ['2 | 64 GB', '1 | 192 GB'], 2],
-    ['memory = 24GB', 'You need 96 GB of memory in each of A and B, or 1 more node of 192 GB and 16 cores', ['2 | 96 GB', '1 | 192 GB'], 2],
-    ['memory = 16GB  processors = 6', 'You need 1 more node of 192 GB and 16 cores', ['2 | 64 GB', '2 | 192 GB'], 3],
+    ['memory = 24GB', 'You need 96 GB of memory in each of A and B, or 1 more node of 64 GB and 8 cores', ['2 | 96 GB', '1 | 192 GB'], 2],
+    ['memory = 16GB  processors = 6', 'You need 1 more node of 64 GB and 8 cores', ['3 | 64 GB', '1 | 192 GB'], 3],
+    ['memory = 16GB  processors = 10', 'You need 1 more node of 192 GB and 16 cores', ['2 | 64 GB', '2 | 192 GB'], 3],
+    ['memory = 29GB  processors = 6', 'You need 1 more node of 192 GB and 16 cores', ['2 | 64 GB', '2 | 192 GB'], 3],
   ])('with %s: %s', async (machine, title, ordered, equalCount) => {
     const text = unequal(machine);
     expect(runToEnd(new NodesPlanner(designOf(text)).hosts({})).verdict.title).toBe(title);
@@ -80,11 +82,50 @@ ${machines(6, machine)}`;
   });
 
   it.each([
-    [{}, 'The design now has 2 nodes of 64 GB and 8 cores, and 2 nodes of 192 GB and 16 cores.'],
+    [{}, 'The design now has 2 nodes of 96 GB and 8 cores, and 1 node of 192 GB and 16 cores.'],
+    [{ keepsNodes: false }, 'The design now has 3 nodes of 64 GB and 8 cores, and 1 node of 192 GB and 16 cores.'],
     [{ keepsNodes: true }, 'The design now has 2 nodes of 96 GB and 8 cores, and 1 node of 192 GB and 16 cores.'],
   ])('stay unequal when the row %j is used', (values, summary) => {
     const change = runToEnd(new NodesPlanner(designOf(unequal('memory = 24GB'))).change(values));
     expect(change).toMatchObject({ summary: expect.stringContaining(summary) as string });
+  });
+
+  const volume = (values: string): string => `disk D { ${values}  shared_volume = true  volume "C:/ClusterStorage/D" }`;
+  const withSmallVolume = (machine: string): string => `${unequal(machine)}
+storage SAN
+${volume('storage = SAN  size = 1TB')}
+group F { virtual_machine F { memory = 1GB  vhd "C:/ClusterStorage/D/f.vhdx" { size = 950GB } } }`;
+  const nested = (machine: string): string => `cluster C { processors_per_core = 2  quorum { witness = "cloud" } }
+node A { memory = 192GB  cores = 16 }
+node B { memory = 128GB  cores = 10 }
+storage Pool { kind = storage_spaces_direct  drives = 4  drive_size = 1788GB }
+${volume('storage = Pool  size = 3TB  resiliency = nested_two_way_mirror')}
+${machines(4, machine)}`;
+
+  // prettier-ignore
+  it.each([
+    ['capacity', /^3 nodes, after the loss of a node:\n.* of 176 GB/m, unequal('memory = 24GB')],
+    ['capacity --format design', /node A \{\s*memory = 96GB/, unequal('memory = 24GB')],
+    ['capacity --format design', /node B \{ memory = 192GB {2}cores = 10 /, nested('memory = 40GB')],
+    ['capacity', /license\n {2}2 \(with more memory\) .* 10 to 16 .*\n\n[^]* 4 of 20 virtual/, nested('memory = 40GB')],
+    ['capacity', /2 \(all like the largest\)/, nested('memory = 8GB  processors = 6')],
+    ['capacity', /^You need 5 drives in each of your 2 nodes[,.]/, nested('memory = 8GB')],
+    ['capacity', /^You need 5 drives in each of your 2 nodes and 192 GB of memory in B[,.]/, nested('memory = 40GB').replace('drives = 4', '')],
+    ['export --to markdown', /Without more memory, you need 1 more node of \d+ GB and \d+ cores\. .* D needs 1.2 TB/, withSmallVolume('memory = 24GB')],
+    ['export --to markdown', /of the design are enough\. To keep 20% free, D needs 1.2 TB in Windows\./, withSmallVolume('memory = 8GB')],
+  ])('in %s: %s', async (command, expected, text) => {
+    expect((await run([...command.split(' '), '-'], text)).stdout).toMatch(expected);
+  });
+
+  it.each([
+    [18, undefined],
+    [20, 'With the recommended memory_reserve of 6 GB to 16 GB, you need 4 nodes.'],
+  ])('each get their own recommended reserve for VMs of %i GB', async (gb, remark) => {
+    const { stdout } = await run(
+      ['capacity', '-'],
+      unequal(`memory = ${gb}GB`).replace('reserve = 8GB', 'reserve = 3GB'),
+    );
+    expect(/^With the recommended.*/m.exec(stdout)?.[0]).toBe(remark);
   });
 });
 
