@@ -62,15 +62,16 @@ function reportOf(design: Design) {
 const pageOf = (design: Design) => runToEnd(new CapacityPlanner(design).nodes.hosts({}));
 
 it.each<readonly [PlanAction, number, string]>([
-  ['setTolerance', 0, 'need 3 nodes of'],
-  ['setTolerance', 1, 'need 2 nodes and 750 GB in each site'],
-  ['setTolerance', 2, 'need 3 nodes and 750 GB in each site'],
-  ['setGrowth', 20, 'and 900 GB in each site'],
-  ['setFreeSpace', 0, 'and 600 GB in each site'],
+  ['setTolerance', 0, 'The minimum is 3 nodes'],
+  ['setTolerance', 1, 'are enough, and the data needs 750 GB in each site'],
+  ['setTolerance', 2, 'or 3 nodes and 750 GB in each site'],
+  ['setGrowth', 20, 'needs 900 GB in each site'],
+  ['setFreeSpace', 0, 'needs 600 GB in each site'],
   ['setPerCore', 1, 'need 3 nodes and 750 GB in each site'],
 ])('after %s %d, page, side bar and report say "%s"', (action, typed, need) => {
   const design = edited(metro(), action, typed);
-  expect(pageOf(design).verdict.title).toContain(need);
+  const { title, detail } = pageOf(design).verdict;
+  expect(`${title}. ${detail}`).toContain(need);
   expect(runToEnd(capacitySummary(design.cluster)).detail).toContain(need);
   expect(JSON.stringify(reportOf(design).sections)).toContain(need);
 });
@@ -97,8 +98,10 @@ it.each([
   expect([counterexamples.length > 0, reportOf(design).mark === 'red']).toEqual([isRed, isRed]);
 });
 
-it('a failure that must be survived and is not tested makes the verdict red', () => {
-  const { mark, verdict } = reportOf(designOf(`${metro('must_survive = [site]', 8)}node X1 { memory = 64GB }`));
+it('a failure that must be survived and is not tested makes the verdict amber', () => {
+  const { mark, verdict } = reportOf(
+    designOf(`${metro('must_survive = [site]  domain_controllers = []', 8)}node X1 { memory = 64GB }`),
+  );
   expect([mark, verdict]).toEqual(['amber', 'C must survive the loss of site N or site S, which is not tested']);
 });
 

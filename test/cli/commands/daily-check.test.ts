@@ -157,7 +157,7 @@ describe('the daily check', () => {
       ...noPath,
       'Groups.2': { Name: 'Files', State: 'Online', OwnerNode: 'HV01' },
       'Resources.5': { ...disk, Name: 'Lun', OwnerGroup: 'Files', OwnerNode: 'HV01' },
-      'Resources.6': { ...disk, Name: 'Data', OwnerNode: 'HV02' },
+      'Resources.6': { ...disk, Name: 'Data', OwnerGroup: 'Volume', OwnerNode: 'HV02' },
       'Resources.7': {
         Name: 'Sync',
         ResourceType: 'Generic Service',

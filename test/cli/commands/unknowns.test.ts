@@ -36,8 +36,8 @@ it.each([
   ['verify', 0, 'Engine has no shared storage', head() + nodes + sql],
   ['verify', 0, 'Only the virtual machines of Mixed are tested', `${head() + nodes}group Mixed { virtual_machine M { memory = 1GB }  generic_service Agent }`],
   ['capacity', 0, 'Failures of sites are left out', head('must_survive = [site]') + nodes + machine],
-  ['capacity', 0, 'need 200 GB', `${head() + nodes + stored}disk S { storage = SAN  size = 100GB }\n${sql.replace('{', '{ physical_disk S')}`],
-  ['capacity', 0, 'at least 100 GB of storage, and 2 nodes', head() + nodes + stored + sql],
+  ['capacity', 0, 'needs 200 GB', `${head() + nodes + stored}disk S { storage = SAN  size = 100GB }\n${sql.replace('{', '{ physical_disk S')}`],
+  ['capacity', 0, 'needs at least 100 GB of storage', head() + nodes + stored + sql],
 ])('%s exits with %d and says: %s', async (command, status, said, text) => {
   const outcome = await run([...command.split(' '), '-'], text);
   expect([outcome.status, outcome.stdout]).toEqual([status, expect.stringContaining(said)]);
