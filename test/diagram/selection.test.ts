@@ -71,7 +71,7 @@ describe('a selection', () => {
     ['storage', 'group:SQL', '', '', 'Data Log SAN'],
     ['overview', 'node:A', '', 'SQL VM', ''],
     ['overview', 'storage:SAN', 'CSV Data Log SQL VM', '', ''],
-    ['storage', 'node:A', '', 'SQL VM', ''],
+    ['storage', 'node:A', '', 'SQL VM', 'Moved to B'],
   ] as const)('in %s of %s paints “%s” red, “%s” amber and “%s” blue', async (view, selected, ...expected) => {
     const diagram = await select(office, view, selected);
     const names = (['failed', 'warning', 'accent'] as const).map((color) =>
@@ -103,8 +103,9 @@ describe('a selection', () => {
     ['overview', 'node:A', 'Cloud witness', '2 of 3 votes', office],
     ['storage', 'node:A', 'A', 'then owns no disk', office],
     ['storage', 'node:A', 'B', 'then owns 3 disks', office],
-    ['storage', 'disk:Data', 'A', 'up, owns 3 disks', office],
-    ['storage', 'disk:Data', 'B', 'up, owns no disk', office],
+    ['storage', 'disk:Data', 'SQL', 'stays down on B', office],
+    ['storage', 'node:H1', 'H2', 'then owns', shop],
+    ['storage', 'node:H1', 'was owner', 'was owner', shop],
     ['storage', 'node:A', 'SQL', 'moves to B', office],
     ['network', 'switch:LAN1', 'NIC1', 'fails: stays down', wrongCable],
     ['network', 'node:H1', 'Files', 'fails: stays down', wrongCable],

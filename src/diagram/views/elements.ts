@@ -110,7 +110,7 @@ export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
   const isUnderOwner =
     input.options.view === 'storage' && !disk.values.shared_volume && !stateView.guestClusterOf(disk);
   const owner = isUnderOwner ? current : ownerAfterFailure({ disk, owner: current }, input);
-  const first = initialView?.ownerOfDisk(disk);
+  const first = input.afterFailure && input.options.view === 'storage' ? current : initialView?.ownerOfDisk(disk);
   const isWitness = cluster.quorum?.values.witness?.key === disk.key;
   const storage = stateView.sourceStorageOf(disk);
   const { state } = input.statuses.ofDisk(disk);

@@ -2,6 +2,7 @@
 
 import { keptRunningIn, type KeptRunning } from '../../analysis/impact/redundancy';
 import { movedRoles } from '../../analysis/result/moved';
+import { namesInOtherSubnet } from '../../analysis/result/moved-names';
 import { runResult, type Affected } from '../../analysis/result/result';
 import { untestedSubjects } from '../../analysis/result/statuses';
 import type { ImpactNote } from '../../diagram/diagram';
@@ -10,7 +11,7 @@ import { remainingServicesOf } from '../../run/partial-roles';
 import type { Run, Subject, SubjectKind } from '../../run/trace';
 import type { WaitReason } from '../../run/waits';
 import { capitalised, formatSome, paragraph } from '../../util/text';
-import { describeWhyUntested } from '../assumptions';
+import { atNewAddress, describeWhyUntested } from '../assumptions';
 import { describeRefusal } from '../result/headline';
 import { describeMoved } from '../result/moved';
 import { describeInterrupted, reasonsOfDown } from '../result/reasons';
@@ -59,6 +60,7 @@ function cautions(cluster: Cluster, run: Run): readonly string[] {
       ? `Not tested: ${namesOf(untested)}. ${describeWhyUntested(outcome.untested)}`
       : '',
     before.length > 0 ? `${namesOf(before)} ${before.length === 1 ? 'is' : 'are'} down before the failure.` : '',
+    ...atNewAddress(cluster, namesInOtherSubnet(cluster, run)).map(({ text }) => text),
     ...refused.slice(0, maxNotes).map(describeRefusal),
   ].filter((text) => text !== '');
 }

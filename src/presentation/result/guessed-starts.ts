@@ -26,7 +26,7 @@ interface GuessedStartWords {
 function describeStarts(cluster: Cluster, run: Run): GuessedStartWords | undefined {
   const { mark, applications, outcome } = runResult(cluster, run);
   const affected = runSubject(cluster, run);
-  if (!affected || affected.outage_ms === Infinity || outcome.untested) return undefined;
+  if (!affected || outcome.untested) return undefined;
   const starts = guessedStartsIn(cluster, run, affected.outages);
   if (starts.length === 0) return undefined;
   const endsHeadline =
@@ -49,8 +49,9 @@ function describeReconnects(cluster: Cluster, run: Run): GuessedStartWords | und
   return element && assumption && { text: assumption.text, settings: [{ element, attribute }] };
 }
 
-/** Returns the sentences that follow the headline; undefined if nothing is guessed. */
+/** Returns the sentences that follow the headline; undefined if it has no time, or nothing is guessed. */
 export function describeGuessedStarts(cluster: Cluster, run: Run): GuessedStartWords | undefined {
+  if (runSubject(cluster, run)?.outage_ms === Infinity) return undefined;
   const parts = [describeStarts(cluster, run), describeReconnects(cluster, run)].filter((part) => part !== undefined);
   if (parts.length === 0) return undefined;
   return { text: paragraph(...parts.map(({ text }) => text)), settings: parts.flatMap(({ settings }) => settings) };

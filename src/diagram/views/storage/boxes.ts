@@ -272,7 +272,8 @@ export function diskBox(
   }
   const heading = withEffect(headingOf(entry.members[0], input), input);
   const newOwner = input.afterFailure?.diskOwners.get(entry.members[0].disks[0].disk.key);
-  const card = { ...heading, detail: joinDetails(heading.detail, newOwner ? `moves to ${newOwner}` : note) };
+  const verb = heading.effect?.level === 'down' ? 'stays down on' : 'moves to';
+  const card = { ...heading, detail: joinDetails(heading.detail, newOwner ? `${verb} ${newOwner}` : note) };
   const { rows, files, paths } = boxRows(entry.members[0], width - 2, fullWidth, input);
   const text = layOutText(card, width, card.state === undefined && !card.effect ? -21 : 0);
   const footer = paths === undefined ? [] : wrapText(paths, width - padding - 2, detailStyle);

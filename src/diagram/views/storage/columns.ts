@@ -136,7 +136,7 @@ export function columnHeads(
   input: StorageInput,
 ): LayoutBlock {
   const { cluster } = input;
-  const owned = groupBy(input.ownership.disks, ({ owner }) => owner);
+  const owned = groupBy(input.ownership.disks, ({ owner, from }) => (input.afterFailure && from) ?? owner);
   const ownedAfter = groupBy(input.ownership.disks, (disk) => ownerAfterFailure(disk, input));
   const gap = hasBoxes ? boxGap : hasNames ? 8 : 2;
   const cardOf = (node: ClusterNode): Card => {

@@ -77,7 +77,14 @@ describe('the failure of the selected element', () => {
     ['node:A', 'VM stays down: no node has enough free memory', office.replace(/(node B \{ memory = )\w+/, '$14GB')],
   ])('%s has the reason “%s”, which no note repeats', (element, reason, text) => {
     const outcome = outcomeOf(clusterOf(text), element);
-    expect([outcome?.reason.slice(0, reason.length), outcome?.otherNotes]).toEqual([reason, []]);
+    const reasons = outcome?.otherNotes.filter(({ mark }) => mark === 'red');
+    expect([outcome?.reason.slice(0, reason.length), reasons]).toEqual([reason, []]);
+  });
+
+  it('says what it assumes of a name that changes its subnet', () => {
+    expect(outcomeOf(clusterOf(office), 'node:A')?.otherNotes.map(({ text }) => text)).toContain(
+      'Clients count as finding Name at once in another subnet.',
+    );
   });
 
   it('leaves out what another failure has stopped', () => {
