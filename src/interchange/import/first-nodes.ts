@@ -95,7 +95,7 @@ const addVolumes: Addition = ({ cluster }, { built, totals }) => {
     (disk.values.size ?? 0) <= (totals.byDisk.get(disk.key) ?? 0) &&
     files.every(({ path, values }) => path.text.startsWith(folder) && values.size !== undefined) &&
     distinct(files.map(({ path }) => path.text.toLowerCase())).length === files.length &&
-    cluster.resources.all.every(({ kind, isImplied }) => isImplied || kind === 'virtual_machine');
+    cluster.resources.all.every(({ kind, isImplied }) => isImplied === true || kind === 'virtual_machine');
   if (!isAsImported || names.length < 2) return undefined;
   const spread = spreadOverVolumes(machines, names, ({ vhds }) => sumBy(vhds, ({ values }) => values.size));
   const further = names.slice(1).map((label): Draft => ({

@@ -6,7 +6,6 @@
 import { isRebalancing } from '../../analysis/result/moved';
 import type { RunPosition } from '../../protocol/timeline';
 import { countWhile } from '../../run/columns';
-import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outages';
 import { actionBehind, eventOf, type Run, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
@@ -126,14 +125,14 @@ interface Part {
   readonly events: TraceEvent[];
 }
 
-/** Returns the last move among some events. It skips the moves after a retry period that do not bring their role online. */
+/** Returns the last move among some events. A move after a retry period only counts if an outage ends after it. */
 function lastMoveIn(run: Run, episode: Range, events: readonly TraceEvent[]): TraceEvent | undefined {
   const moves = events.filter(isMove);
   const first = moves.find((move) => !isRebalancing(run, move))?.id ?? Infinity;
   const retry = events.find(({ id, details }) => id > first && details?.rule === ('retry-series' satisfies RuleId));
   if (!retry) return moves.at(-1);
-  const atEnd = historyOf(run).at(episode.last);
-  return moves.findLast(({ id, subject }) => id < retry.id || atEnd.get('group', subject.name, 'state') === 'online');
+  const ends = run.outages.flatMap(({ ended }) => (ended !== null && ended <= episode.last ? ended : []));
+  return moves.findLast(({ id }) => id < retry.id || ends.some((end) => end > id));
 }
 
 /** A move is shown once all roles have their new nodes, while they are still starting. */
