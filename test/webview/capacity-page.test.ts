@@ -9,7 +9,10 @@ import { allThemes, accessibilityProblems } from './accessibility';
 import { overflowOf, usePlanningPage } from './planning-tab';
 import { screenshot } from './screenshot';
 
-const design = designOf(readFileSync(new URL('../../examples/three-node-lab.hacluster', import.meta.url), 'utf8'));
+const lab = readFileSync(new URL('../../examples/three-node-lab.hacluster', import.meta.url), 'utf8');
+
+/** Without growth, no other size is better than today's. */
+const design = designOf(lab.replace(/^cluster .*\{/m, '$& growth = 50'));
 
 const planner = new CapacityPlanner(design);
 

@@ -149,7 +149,7 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
     await page.keyboard.type('BUILD-01 fails over');
     await expect.poll(() => textsOf(page, '.events .text')).toEqual(['Role BUILD-01 fails over to LAB-01']);
     await page.locator('.events button').click();
-    await page.getByText(/^Event \d+ of \d+, at 4 min/).waitFor();
+    await page.getByText(/^Event \d+ of \d+, at 4\smin/).waitFor();
     await button(page, /^Causes and changes/).click();
     await button(page, 'LAB-02 loses power').click();
     await expect.poll(() => stepOf(page)).toBe('2');
