@@ -61,6 +61,7 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
   it('edits the design once for a number that is typed', async () => {
     const page = await open();
     await page.locator('input[placeholder="0"]').focus();
+    await page.keyboard.press('Control+A');
     await page.keyboard.type('25');
     await page.keyboard.press('Enter');
     await expect.poll(() => lastSent(page)).toEqual({ type: 'act', action: 'setGrowth', typed: 25 });
