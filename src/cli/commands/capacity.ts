@@ -45,6 +45,7 @@ import { coresOf } from '../../model/processors';
 import {
   describeNodesNotUsed,
   describeUsedNodes,
+  designRow,
   listAlternatives,
   rowsOfAnswer,
   type Alternative,
@@ -291,7 +292,13 @@ function compareSizes(
   const { failures, kinds, growth, freeSpace, perCore, hostReserve: reserve } = call;
   const work = findAlternatives(cluster, { failures, kinds, growth, freeSpace, perCore, reserve });
   const usual = runWithProgress(work, 'Other sizes of nodes', onProgress);
-  if (!isSizeTyped(call)) return listAlternatives(usual, rowsOfAnswer(design.cluster, sizing), defaultNodes(sizing));
+  if (!isSizeTyped(call)) {
+    const answer = defaultNodes(sizing);
+    const rows = listAlternatives(usual, rowsOfAnswer(design.cluster, sizing), answer);
+    // Scripts take the first entry as the smallest purchase, so JSON lists an answer that beats all other sizes.
+    const beatsAll = rows.length === 0 && usual.length > 0;
+    return beatsAll && call.format === 'json' ? [designRow(design.cluster, answer)] : rows;
+  }
   const needed = call.hostCores === undefined ? nodesToOrder(design, call, onProgress) : sizing.needed;
   return listAlternatives(usual, [{ origin: 'typed', needed }], needed);
 }

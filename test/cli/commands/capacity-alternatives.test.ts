@@ -116,3 +116,8 @@ ${volume}`;
     expect(new Set(stdout.match(/\b10\.\d TB/g))).toEqual(new Set(['10.4 TB']));
   });
 });
+
+it('lists the answer in JSON if no other size is better', async () => {
+  const { stdout } = await run(['capacity', 'examples/three-node-lab.hacluster', '--format', 'json']);
+  expect(JSON.parse(stdout)).toMatchObject({ alternatives: [{ host_memory: 65_536, host_cores: 8 }] });
+});
