@@ -64,7 +64,8 @@ async function fail(page, row, phase) {
 async function plan(page, example, command) {
   await openFile(page, `${example}.hacluster`);
   await runCommand(page, `HA Cluster: ${command}`);
-  await panel(page).locator('.answer h2:visible').first().waitFor();
+  await panel(page).locator('.answer h2:visible', { hasNotText: '…' }).first().waitFor();
+  await panel(page).locator('progress').first().waitFor({ state: 'hidden' });
 }
 
 /** Pictures of the whole window, by their files. @type {Record<string, (page: Page) => Promise<unknown>>} */
