@@ -7,7 +7,7 @@ import { capacityQuestions } from '../../src/analysis/questions/capacity';
 import { maintenanceQuestions } from '../../src/analysis/questions/maintenance';
 import { verificationQuestions } from '../../src/analysis/questions/survival';
 import { targetQuestions } from '../../src/analysis/questions/targets';
-import { targetsOfDesign } from '../../src/analysis/targets/misses';
+import { factsOf, figureNames, targetsOfDesign } from '../../src/analysis/targets/misses';
 import { verifyRequired } from '../../src/analysis/tolerance/required';
 import type { Cluster } from '../../src/model/cluster';
 import { questionViews } from '../../src/presentation/questions/view';
@@ -83,6 +83,14 @@ export function answersOf(cluster: Cluster) {
     met: (targets?.results ?? [])
       .filter(({ status }) => status === 'met')
       .map(({ holder, scope }) => `${holder.name} ${scope}`),
+    /** Returns the targets that are unknown for lack of an attribute. */
+    unknownWithout: (attribute: string) =>
+      (targets?.results ?? [])
+        .filter(({ status }) => status === 'unknown')
+        .filter((result) =>
+          figureNames.some((figure) => factsOf(result[figure], figure).some(({ kind }) => kind === attribute)),
+        )
+        .map(({ holder, scope }) => `${holder.name} ${scope}`),
     /** Returns the targets that are not met, if their longest downtime follows one of some faults. */
     unmetAfter: (isAmong: (fault: Fault) => boolean) =>
       (targets?.results ?? [])

@@ -259,7 +259,9 @@ describe.each([
           ({ kind, key }) => !possibleFaults(design.cluster, [kind]).some((known) => known.key === key),
         );
         const stillMet = today.met.filter((target) => !lost.includes(target));
-        expect([after.survives, after.met], question.question).toEqual([today.survives, stillMet]);
+        // The same attribute can also be the fact that an unknown target lacks.
+        const met = after.met.filter((target) => !today.unknownWithout(question.attribute).includes(target));
+        expect([after.survives, met], question.question).toEqual([today.survives, stillMet]);
       }
     };
     fc.assert(fc.property(anyText, losesQuestion), { numRuns: propertyRuns(runs / 2) });
