@@ -67,8 +67,7 @@ describe('the check of a version', () => {
       return left > 0;
     });
     await check.finished();
-    await new Promise((resolve) => setTimeout(resolve));
-    expect(done).toEqual(['a 0', 'prepared', 'prepared', 'prepared']);
+    await expect.poll(() => done).toEqual(['a 0', 'prepared', 'prepared', 'prepared']);
   });
 });
 
