@@ -156,7 +156,7 @@ function outcomeIn(run: Run, move: Pick<Move, 'group' | 'to'>): MoveFailure | un
   return (isThere ? undefined : refusalIn(run, move)) ?? (obstacle ? failureOf(obstacle.why) : 'refused');
 }
 
-/** The move of a role counts as failed if its data can be on a disk that stays behind. No run knows of that disk. */
+/** The move of a role counts as failed if its data can be on a disk that stays behind. No run includes that disk. */
 function assumedFailures(cluster: Cluster): ReadonlyMap<Group | undefined, MoveFailure> {
   const instances = disksOutsideInstances(cluster).length > 0 ? instancesWithoutStorage(cluster) : [];
   return new Map(instances.map(([, { group }]) => [group, 'disk_outside_role']));

@@ -30,7 +30,7 @@ export interface Problem {
   readonly node?: string;
   /** Whether users lack a service already. */
   readonly isOutage: boolean;
-  /** Whether it fails `--strict` even if it is no outage. */
+  /** Whether it fails `--strict` even if it is not an outage. */
   readonly failsStrict?: boolean;
 }
 
