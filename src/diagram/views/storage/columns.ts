@@ -125,8 +125,8 @@ function locationLabels(edges: readonly number[], { cluster, width }: ViewInput)
 }
 
 function describeOwned(disks: readonly OwnedDisk[] = []): string {
-  if (disks.length === 0) return 'owns no disk';
-  return `owns ${disks.length === 1 ? formatNameRange(disks) : formatCount(disks.length, 'disk')}`;
+  if (disks.length === 0) return 'no disk';
+  return disks.length === 1 ? formatNameRange(disks) : formatCount(disks.length, 'disk');
 }
 
 /** The nodes above their columns. `hasLines`: with their paths to the storage below. */
@@ -144,7 +144,7 @@ export function columnHeads(
     const drawn = describeOwned(owned.get(node.name));
     const after = describeOwned(ownedAfter.get(node.name));
     // A preview leaves the boxes of disks below their former owner.
-    const detail = after === drawn ? drawn : `then ${after}`;
+    const detail = after === drawn ? `owns ${drawn}` : `then ${after}`;
     return {
       ...elementCard(ids.node(node.name), 'node', node.name, state),
       detail,
