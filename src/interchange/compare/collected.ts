@@ -9,7 +9,7 @@ import { formatSome } from '../../util/text';
 import { ImportError, importBlocks, type ImportOptions, type InputFile } from '../import';
 import type { ClusterHealth } from '../import/cluster/health';
 import type { Problem } from '../import/cluster/problems';
-import { isDesignedAdapter } from './condition';
+import { isDesignedAdapter, unknownPaths } from './condition';
 import { problemsAgainstDesign } from './designed-services';
 import { comparedElements } from './elements';
 import { unknownNetworkUses } from './failed-networks';
@@ -83,6 +83,7 @@ export function readCollected(
   const unknown = [
     ...(design ? unreadMachines(cluster, side.cluster) : []),
     ...unknownNetworkUses(cluster, health, blocks.drafts, design),
+    ...unknownPaths(cluster, health),
   ];
   const cables = unknownCables(cluster, health);
   const needsCables = mustSurvive(cluster, { kind: 'switch' }) || mustSurvive(cluster, { kind: 'adapter' });

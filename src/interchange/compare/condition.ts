@@ -7,7 +7,8 @@ import type { Condition, FailedElement } from '../../model/condition';
 import type { ClusterNode, Disk } from '../../model/elements';
 import { lackingAtStart, volumeWorksWithout } from '../../model/pool-copies';
 import { poolsOf } from '../../model/pools';
-import { groupBy } from '../../util/arrays';
+import { groupBy, present } from '../../util/arrays';
+import { formatSome } from '../../util/text';
 import type { ClusterHealth } from '../import/cluster/health';
 import type { Problem } from '../import/cluster/problems';
 import { plainText, type Draft } from '../import/draft';
@@ -108,6 +109,25 @@ function lostStorages(cluster: Cluster, health: ClusterHealth): readonly FailedE
       .filter((node) => volumes.length > 0 && volumes.every((volume) => lacksPath(health, node, volume)))
       .filter((node) => others.every((disk) => health.diskOwners.get(disk.name) !== node.name))
       .map((node) => ({ kind: 'storage', name, node: node.name }) as const);
+  });
+}
+
+/**
+ * The file only has the paths to Cluster Shared Volumes. A node that has lost one of them may have lost any other disk
+ * of that storage, which can stand for several arrays.
+ */
+export function unknownPaths(cluster: Cluster, health: ClusterHealth): readonly string[] {
+  const lost = lostStorages(cluster, health);
+  return cluster.nodes.all.flatMap((node) => {
+    const affected = cluster.disks.all
+      .filter((disk) => lacksPath(health, node, disk))
+      .flatMap(({ values }) => present(cluster.storages.get(values.storage?.key)))
+      .filter(({ name }) => !lost.some((failed) => failed.name === name && failed.node === node.name));
+    const disks = cluster.disks.all
+      .filter(({ values }) => !values.shared_volume && affected.some(({ key }) => key === values.storage?.key))
+      .map(({ name }) => name)
+      .filter((name) => health.diskOwners.has(name) && health.diskOwners.get(name) !== node.name);
+    return disks.length > 0 ? `the path from ${node.name} to ${formatSome(disks)}` : [];
   });
 }
 

@@ -44,8 +44,9 @@ function absentServices(design: Cluster, cluster: Cluster, health: ClusterHealth
     const all = real.kind === 'group' ? own : [...own, ...(known.get(`group ${real.group}`) ?? [])];
     const outage = all.find(({ isOutage }) => isOutage);
     if (outage) return outage;
-    // A virtual machine is paused or saved for a moment while its role moves.
-    if (all.some(({ state }) => state === 'pending')) return undefined;
+    const pending = all.find(({ state }) => state === 'pending');
+    // A virtual machine keeps running during a live migration.
+    if (pending) return real.kind !== 'group' && health.runningMachines.has(real.key) ? undefined : pending;
     if (!running.has(real)) return own[0] ?? problem(real.kind, real.name, 'stopped');
     if (designed.kind !== 'group' && real.kind !== 'group' && hasLostSwitch(designed, real))
       return problem(real.kind, real.name, 'without_switch', true);
@@ -94,7 +95,8 @@ export function problemsAgainstDesign(design: Cluster, cluster: Cluster, health:
   const judged = new Map(health.problems.map((found) => [found, found]));
   const needed = [...services, ...resources.filter(({ member }) => lacked.has(member))];
   for (const { member, problem: found, isRequired } of needed) {
-    const isOutage = found.isOutage || isRequired || lacked.has(member) || found.state === 'critical';
+    const mustRun = (isRequired || lacked.has(member)) && found.state !== 'pending';
+    const isOutage = found.isOutage || mustRun || found.state === 'critical';
     judged.set(found, { ...found, isOutage, failsStrict: true });
   }
   return [...judged.values()];

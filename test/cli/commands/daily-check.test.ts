@@ -58,6 +58,15 @@ const secondVolume = {
   'SharedVolumes.1': { Name: 'More', FriendlyVolumeName: 'C:\\ClusterStorage\\Volume2', State: 'Online' },
   'Disks.1': { Resource: 'More', BusType: 'SAS' },
 };
+const lostPathBesideLun = (OwnerNode: string): Json => ({
+  ...access('Direct'),
+  ...secondVolume,
+  'SharedVolumes.1': { ...secondVolume['SharedVolumes.1'], Access: noPath['SharedVolumes.0.Access'] },
+  'Groups.2': { Name: 'Files', State: 'Online', OwnerNode },
+  'Resources.5': { Name: 'Lun', ResourceType: 'Physical Disk', State: 'Online', OwnerGroup: 'Files', OwnerNode },
+  'Disks.0.BusType': 'SAS',
+  'Disks.2': { Resource: 'Lun', BusType: 'SAS' },
+});
 const leftover = (State: string): Json => ({ 'VMs.2': machine('Old', { State, IsClustered: false }) });
 const failedHistory = {
   'Groups.2': { Name: 'SDDC Group', GroupType: 'CoreSddc', State: 'Failed' },
@@ -101,7 +110,7 @@ describe('the daily check', () => {
     ['a shared virtual disk', 'pair', sharedDisk, '000', 'survives'],
     ['an offline database', 'pair', database({ Engine: 'Offline', Agent: 'Offline' }), '111', 'online and resource Engine is offline.'],
     ['an offline name', 'pair', database({ Listener: 'Offline' }), '111', 'resource Listener is offline'],
-    ['a role that moves', 'pair', database({ Engine: 'Offline' }, { State: 'Pending' }), '000', 'is pending'],
+    ['a role that moves or hangs', 'pair', database({ Engine: 'Offline' }, { State: 'Pending' }), '001', 'is pending'],
     ['failed telemetry', 'role', database({ Telemetry: 'Failed' }, { State: 'Failed' }), '000', 'resource Telemetry has failed'],
     ['a failure that affects its role', 'pair', database({ Agent: 'Failed' }), '001', 'resource Agent has failed'],
     ['a resource of an application', 'agent', database({ Agent: 'Offline' }), '011', 'outage: resource Agent is offline'],
@@ -110,7 +119,9 @@ describe('the daily check', () => {
     ['a VM that is off', 'pair', off, '001', 'but virtual machine SQL does not run'],
     ['a saved VM', 'pair', { 'VMs.0.State': 'FastSaved' }, '001', 'SQL does not run'],
     ['a paused VM', 'pair', { 'VMs.0.State': 'Paused' }, '001', 'SQL is paused'],
-    ['a VM that moves', 'tier', { 'VMs.0.State': 'Saved', 'Groups.0.State': 'Pending' }, '000', 'is pending'],
+    ['a live migration', 'tier', { 'Groups.0.State': 'Pending' }, '000', 'is pending'],
+    ['a quick migration', 'tier', { 'VMs.0.State': 'Saved', 'Groups.0.State': 'Pending' }, '001', 'is pending'],
+    ['a VM that hangs', 'both', { 'VMs.0.State': 'Stopping', 'Groups.0.State': 'Pending' }, '001', 'is pending'],
     ['a persistent VM', 'pair', { ...off, 'Groups.0.PersistentState': 1 }, '011', 'has an outage'],
     ['a VM with a tier', 'tier', off, '011', 'has an outage'],
     ['a needed VM', 'both', { 'VMs.0.State': 'Paused' }, '011', 'has an outage'],
@@ -122,6 +133,8 @@ describe('the daily check', () => {
     ['failed performance history', 'pair', failedHistory, '000', 'survives any one node.'],
     ['a lost path', 'pair', noPath, '111', 'the loss of HV01: HV02 has no storage path to disk Data'],
     ['a lost path to one of two volumes', 'pair', { ...noPath, ...secondVolume }, '111', 'the loss of HV01: HV02 has no'],
+    ['a lost path beside a LUN of another node', 'pair', lostPathBesideLun('HV01'), '111', 'the path from HV02 to Lun is unknown'],
+    ['a lost path beside a LUN of that node', 'pair', lostPathBesideLun('HV02'), '000', 'HV02 has no storage path to disk More'],
     ['a path that the design lacks', 'onePath', noPath, '111', 'has a path to Store.'],
     ['an unavailable volume', 'pair', access('Unavailable'), '111', 'HV02 has no access to disk Data'],
     ['ReFS', 'pair', access('FileSystemRedirected'), '000', 'survives'],

@@ -71,10 +71,11 @@ function otherRoleProblems(role: Fields, records: readonly Fields[]): readonly P
   const state = stateOf(role, 'group');
   if (state === 'offline')
     return isPersistent(role) && numberProperty(role, 'Priority') !== 0 ? [problem('group', name, state, true)] : [];
+  // One file cannot show whether a pending role moves or hangs.
+  if (state === 'pending' && !records.some(hasResourceFailed))
+    return [{ ...problem('group', name, state), failsStrict: true }];
   const resources = records.map((record) => ({ kind: kindOf(record), record }));
-  // The resources of a role that moves are offline for a moment.
-  const isMoving = state === 'pending' && !records.some(hasResourceFailed);
-  const isOnline = ({ record }: { readonly record: Fields }): boolean => isMoving || !isDown(record);
+  const isOnline = ({ record }: { readonly record: Fields }): boolean => !isDown(record);
   const lost = missingResources(resources, isOnline).map(({ record }) => record);
   if (lost.length === 0) return stateProblems(role);
   // A telemetry service or a task for shadow copies does not replace the main resource.
