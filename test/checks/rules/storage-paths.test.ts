@@ -182,6 +182,12 @@ disk B { storage = SAN1  volume "" { guid_on HV-01 = «"{EF}"»  guid_on HV-02 =
   },
   {
     code: 'storage/guid-ambiguous',
+    what: 'a volume without a path',
+    text: `${fabric}disk A { storage = SAN1  volume "" { guid = "{AB}"  guid_on HV-01 = «"{CD}"» } }\n`,
+    says: ['HV-01 also knows a volume of disk A as {CD}, but the cluster uses {AB}'],
+  },
+  {
+    code: 'storage/guid-ambiguous',
     what: 'not for the managed GUID, and not for an unclustered disk',
     text: `${fabric}disk A { storage = SAN1  volume "F:" { guid = "{AB}"  guid_on HV-01 = "{ab}" } }
 disk B { storage = SAN1  clustered = false  volume "G:" { guid_on HV-01 = "{CD}" } }

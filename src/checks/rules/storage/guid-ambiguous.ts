@@ -3,7 +3,6 @@
 import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import type { Disk, Volume } from '../../../model/elements';
-import { nameOfVolume } from '../../queries/disks';
 import { disksIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
 import { blockHeaderOf, type Place } from '../../../language/declaration';
@@ -36,10 +35,11 @@ function ambiguous(disk: Disk, volume: Volume, nameOf: (key: string) => string |
   const guids = [
     ...new Map(additional.flatMap(({ others }) => others.map((guid) => [normalizedGuid(guid), guid]))).values(),
   ];
+  const subject = volume.path?.text ? volume.path.text : 'a volume';
   const kept = volume.values.guid === undefined ? 'has no GUID for it' : `uses ${volume.values.guid}`;
   return [
     {
-      message: `${names} also ${additional.length > 1 ? 'know' : 'knows'} ${nameOfVolume(volume)} of disk ${disk.name} as ${formatList(guids)}, but the cluster ${kept}.`,
+      message: `${names} also ${additional.length > 1 ? 'know' : 'knows'} ${subject} of disk ${disk.name} as ${formatList(guids)}, but the cluster ${kept}.`,
       detail: 'A path copied from there may not be valid on other nodes.',
       place: placeOf(volume, first.key),
     },
