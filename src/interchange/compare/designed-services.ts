@@ -3,7 +3,7 @@
 import { servicesOf } from '../../analysis/failures/services';
 import { cachedByMember, needOfMember, type Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
-import { type Group, isService, type Resource, type VirtualMachine } from '../../model/elements';
+import { type Group, isOtherRole, type VirtualMachine } from '../../model/elements';
 import { elementsLacking, isNeedMet } from '../../model/needs/needs';
 import { isAssumed } from '../../model/stated';
 import { tierOf } from '../../model/tiers';
@@ -11,8 +11,9 @@ import { applicationsOffByDesign, isOffByDesign } from '../../run/applications';
 import { groupBy } from '../../util/arrays';
 import type { ClusterHealth } from '../import/cluster/health';
 import { problem, type Problem } from '../import/cluster/problems';
+import { deletedEssentialResource, deletedResources } from './deleted-resources';
 import { comparedElements } from './elements';
-import { nameInOtherCluster, renamedElements } from './other-names';
+import { nameInOtherCluster, renamedElements, type OtherNames } from './other-names';
 
 /** An element of the design that does not serve. */
 interface Absence {
@@ -28,14 +29,12 @@ function hasLostSwitch(designed: VirtualMachine, real: VirtualMachine): boolean 
   return (designed.values.virtual_switches ?? []).some((name) => !connected.has(name.toLowerCase()));
 }
 
-/** Returns the service of a role that has none left. A share is not a resource of a real cluster. */
-function deletedService(designed: Group, real: Group): Resource | undefined {
-  const isResource = (resource: Resource): boolean => isService(resource) && resource.kind !== 'file_share';
-  return real.resources.some(isResource) ? undefined : designed.resources.find(isResource);
-}
-
-function absentServices(design: Cluster, cluster: Cluster, health: ClusterHealth): readonly Absence[] {
-  const [renamed] = renamedElements(comparedElements(design), comparedElements(cluster));
+function absentServices(
+  design: Cluster,
+  cluster: Cluster,
+  health: ClusterHealth,
+  renamed: OtherNames,
+): readonly Absence[] {
   const running = new Set(servicesOf(cluster).map(({ machine, group }) => machine ?? group));
   const known = groupBy(health.problems, ({ kind, name }) => `${kind} ${name.toLowerCase()}`);
 
@@ -44,13 +43,12 @@ function absentServices(design: Cluster, cluster: Cluster, health: ClusterHealth
     const all = real.kind === 'group' ? own : [...own, ...(known.get(`group ${real.group}`) ?? [])];
     const outage = all.find(({ isOutage }) => isOutage);
     if (outage) return outage;
-    const pending = all.find(({ state }) => state === 'pending');
-    // A virtual machine keeps running during a live migration.
-    if (pending) return real.kind !== 'group' && health.runningMachines.has(real.key) ? undefined : pending;
+    // A virtual machine is paused or saved for a moment while its role moves.
+    if (all.some(({ state }) => state === 'pending')) return undefined;
     if (!running.has(real)) return own[0] ?? problem(real.kind, real.name, 'stopped');
     if (designed.kind !== 'group' && real.kind !== 'group' && hasLostSwitch(designed, real))
       return problem(real.kind, real.name, 'without_switch', true);
-    const deleted = designed.kind === 'group' && real.kind === 'group' && deletedService(designed, real);
+    const deleted = designed.kind === 'group' && real.kind === 'group' && deletedEssentialResource(designed, real);
     if (deleted) return problem('resource', deleted.name, 'missing');
     return own.find(({ state }) => state === 'paused');
   };
@@ -67,6 +65,27 @@ function absentServices(design: Cluster, cluster: Cluster, health: ClusterHealth
     const isPersistent = health.persistentRoles.has(real.kind === 'group' ? real.key : real.group);
     return [{ member, problem: found, isRequired: hasTier || isPersistent }];
   });
+}
+
+/** Returns the resources that have a problem, and those that are deleted from a role which still serves. */
+function absentResources(
+  design: Cluster,
+  cluster: Cluster,
+  health: ClusterHealth,
+  renamed: OtherNames,
+): readonly Absence[] {
+  const impaired = health.problems.flatMap((found) => {
+    const member = found.kind === 'resource' ? design.resources.get(found.name.toLowerCase()) : undefined;
+    return member ? [{ member, problem: found, isRequired: false }] : [];
+  });
+  const deleted = design.groups.all.filter(isOtherRole).flatMap((role) => {
+    const real = cluster.groups.get(nameInOtherCluster(renamed, role.kind, role.name).toLowerCase());
+    return real && !deletedEssentialResource(role, real) ? deletedResources(role, real) : [];
+  });
+  return [
+    ...impaired,
+    ...deleted.map((member) => ({ member, problem: problem('resource', member.name, 'missing'), isRequired: false })),
+  ];
 }
 
 /** Returns the members for lack of which an application is down. */
@@ -86,17 +105,15 @@ function lackedByApplications(design: Cluster, absent: ReadonlySet<Member>): Rea
 
 /** Returns the problems of a cluster, with those that only its design shows. */
 export function problemsAgainstDesign(design: Cluster, cluster: Cluster, health: ClusterHealth): readonly Problem[] {
-  const services = absentServices(design, cluster, health);
-  const resources = health.problems.flatMap((found): readonly Absence[] => {
-    const member = found.kind === 'resource' ? design.resources.get(found.name.toLowerCase()) : undefined;
-    return member ? [{ member, problem: found, isRequired: false }] : [];
-  });
+  const [renamed] = renamedElements(comparedElements(design), comparedElements(cluster));
+  const services = absentServices(design, cluster, health, renamed);
+  const resources = absentResources(design, cluster, health, renamed);
   const lacked = lackedByApplications(design, new Set([...services, ...resources].map(({ member }) => member)));
   const judged = new Map(health.problems.map((found) => [found, found]));
   const needed = [...services, ...resources.filter(({ member }) => lacked.has(member))];
   for (const { member, problem: found, isRequired } of needed) {
-    const mustRun = (isRequired || lacked.has(member)) && found.state !== 'pending';
-    const isOutage = found.isOutage || mustRun || found.state === 'critical';
+    const isNeeded = isRequired || lacked.has(member);
+    const isOutage = found.isOutage || (isNeeded && found.state !== 'pending') || found.state === 'critical';
     judged.set(found, { ...found, isOutage, failsStrict: true });
   }
   return [...judged.values()];

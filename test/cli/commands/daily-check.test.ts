@@ -91,6 +91,8 @@ const designs = {
   either: `${pair}application Shop { needs = SQL or Web }`,
   role: `${pair}group DB { generic_service Agent }`,
   agent: `${pair}group DB { generic_service Agent }\napplication Jobs { needs = Agent }`,
+  sql: `${pair}group DB { resource Instance { type = "SQL Server" } }`,
+  script: `${pair}group DB { generic_service Agent  generic_script Export }\napplication Jobs { needs = Export }`,
   old: `${pair}virtual_machine Old { host = HV01  memory = 4GB }`,
   onePath: pair.replace('storage Store', '$& { nodes = [HV01] }'),
   cabled: `${pair}switch S1\nswitch S2`
@@ -111,6 +113,12 @@ describe('the daily check', () => {
     ['an offline database', 'pair', database({ Engine: 'Offline', Agent: 'Offline' }), '111', 'online and resource Engine is offline.'],
     ['an offline name', 'pair', database({ Listener: 'Offline' }), '111', 'resource Listener is offline'],
     ['a role that moves or hangs', 'pair', database({ Engine: 'Offline' }, { State: 'Pending' }), '001', 'is pending'],
+    ['a database that hangs beside failed telemetry', 'pair', database({ Engine: 'OnlinePending', Telemetry: 'Failed' }, { State: 'Failed' }), '001', 'resource Engine is pending'],
+    ['an agent that starts', 'role', database({ Agent: 'OnlinePending' }, { State: 'Pending' }), '000', 'resource Agent is pending'],
+    ['a needed agent that starts', 'agent', database({ Agent: 'OnlinePending' }, { State: 'Pending' }), '001', 'resource Agent is pending'],
+    ['a deleted database', 'sql', database({}, { State: 'Online' }), '001', 'resource Instance is missing'],
+    ['a renamed database', 'sql', { ...database({}, { State: 'Online' }), 'Resources.8.ResourceType': 'SQL Server' }, '000', 'survives'],
+    ['a deleted resource of an application', 'script', database({}, { State: 'Online' }), '011', 'outage: resource Export is missing'],
     ['failed telemetry', 'role', database({ Telemetry: 'Failed' }, { State: 'Failed' }), '000', 'resource Telemetry has failed'],
     ['a failure that affects its role', 'pair', database({ Agent: 'Failed' }), '001', 'resource Agent has failed'],
     ['a resource of an application', 'agent', database({ Agent: 'Offline' }), '011', 'outage: resource Agent is offline'],
@@ -162,6 +170,14 @@ describe('the daily check', () => {
     expect(first).toContain(headline);
     expect(first).not.toMatch(/ but .* but |ignored/);
     expect(results.map(({ status }) => status).join(''), results.at(-1)?.stderr).toBe(statuses);
+  });
+
+  it.each([
+    ['Running', 0],
+    ['Starting', 1],
+  ])('of a pending role whose virtual machine is %s exits with %i without a design', async (state, expected) => {
+    const file = changedFile(clusters.pair.file, { 'VMs.0.State': state, 'Groups.0.State': 'Pending' });
+    expect((await run(['verify', '-', '--strict'], file)).status).toBe(expected);
   });
 
   it('takes all disks of a storage from a node that is only recorded as the owner of a volume', async () => {

@@ -7,7 +7,6 @@ import { flagProperty, numberProperty, recordsProperty, textProperty, type Field
 import type { TableName, Tables } from '../read/tables';
 import type { ImportReport } from '../remark';
 import { resourcesByGroup, roleRecords } from './groups';
-import { machineStateOf } from './machines';
 import { findServiceProblems, isPersistent } from './outages';
 import { describeProblems, findFailedElements, recordName, stateOf, type Problem } from './problems';
 import type { ClusterRecords } from './records';
@@ -29,8 +28,6 @@ export interface ClusterHealth {
   readonly notCollected: readonly string[];
   /** The keys of the roles whose `PersistentState` is 1. */
   readonly persistentRoles: ReadonlySet<string>;
-  /** The keys of the virtual machines that run, and are neither starting nor stopping. */
-  readonly runningMachines: ReadonlySet<string>;
   /** The online Cluster Shared Volumes of which the file has the access of the nodes. */
   readonly volumesWithAccess: readonly string[];
   /** The node on which each disk resource is online, by its name. */
@@ -174,7 +171,6 @@ export function readHealth(tables: Tables, records: ClusterRecords): ClusterHeal
   const onlineDisks = records.resources.filter(
     (resource) => resourceTypeKey(resource) === 'physical disk' && stateOf(resource, 'resource') === 'online',
   );
-  const running = records.machines.filter((machine) => machineStateOf(machine).state === 'running');
   const hasLostVote = (node: Fields): boolean =>
     numberProperty(node, 'NodeWeight') === 1 && numberProperty(node, 'DynamicWeight') === 0;
   return {
@@ -183,7 +179,6 @@ export function readHealth(tables: Tables, records: ClusterRecords): ClusterHeal
     ...findUnknown(records, problems),
     notCollected: findNotCollected(records),
     persistentRoles: new Set(records.groups.filter(isPersistent).map((role) => recordName(role).toLowerCase())),
-    runningMachines: new Set(running.map((machine) => recordName(machine).toLowerCase())),
     volumesWithAccess: records
       .all('SharedVolumes')
       .filter((volume) => hasAccess(volume) && stateOf(volume, 'resource') === 'online')

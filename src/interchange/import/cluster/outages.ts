@@ -47,11 +47,27 @@ function stateProblems(role: Fields): readonly Problem[] {
   return [problem('group', recordName(role), state, state !== 'pending' && state !== 'partial_online')];
 }
 
+/** A pending role that does not serve. One file cannot show whether it moves or hangs. */
+function pendingRole(role: Fields): Problem {
+  return { ...problem('group', recordName(role), 'pending'), failsStrict: true };
+}
+
+/** Checks whether the virtual machines of a role run, as they do during a live migration. */
+function runsMachines({ machines }: ClusterRecords, role: Fields, resources: readonly Fields[]): boolean {
+  const ids = resources.flatMap((resource) => guidProperty(parametersOf(resource), 'VmId') ?? []);
+  const own = machines.filter((machine) =>
+    ids.length > 0 ? ids.includes(guidProperty(machine, 'Id', 'VMId') ?? '') : recordName(machine) === recordName(role),
+  );
+  return own.length > 0 && own.every((machine) => machineStateOf(machine).state === 'running');
+}
+
 /** A role may keep its persistent state when its guest shuts down, so only a design says whether it should run. */
-function machineRoleProblems(role: Fields, resources: readonly Fields[]): readonly Problem[] {
-  if (!resources.some(hasResourceFailed)) return stateProblems(role);
-  const isOutage = resources.filter(isOfMachine).some(isDown);
-  return [problem('group', recordName(role), isOutage ? 'failed' : 'partial_online', isOutage)];
+function machineRoleProblems(records: ClusterRecords, role: Fields, resources: readonly Fields[]): readonly Problem[] {
+  const hasFailure = resources.some(hasResourceFailed);
+  if (hasFailure && resources.filter(isOfMachine).some(isDown))
+    return [problem('group', recordName(role), 'failed', true)];
+  if (stateOf(role, 'group') === 'pending' && !runsMachines(records, role, resources)) return [pendingRole(role)];
+  return hasFailure ? [problem('group', recordName(role), 'partial_online')] : stateProblems(role);
 }
 
 /** Of the resources that a role lacks, only those count as the outage that wait for no other. */
@@ -66,26 +82,43 @@ function lostResourceProblems(lost: readonly Fields[], isOutage: boolean): reado
   });
 }
 
+function isPending(resource: Fields): boolean {
+  return stateOf(resource, 'resource')?.endsWith('pending') ?? false;
+}
+
+/** Returns the resources that a role lacks, and whether it serves without them. */
+function judgeResources(
+  records: readonly Fields[],
+  isLost: (resource: Fields) => boolean,
+): { readonly lost: readonly Fields[]; readonly serves: boolean } {
+  const resources = records.map((record) => ({ kind: kindOf(record), record }));
+  const isOnline = ({ record }: { readonly record: Fields }): boolean => !isLost(record);
+  const lost = missingResources(resources, isOnline).map(({ record }) => record);
+  // A telemetry service or a task for shadow copies does not replace the main resource.
+  const servesInPart =
+    resourcesLostBy({ resources }, isOnline, () => true).length > 0 && !mainResourcesOf(records).some(isLost);
+  return { lost, serves: lost.length === 0 || servesInPart };
+}
+
 function otherRoleProblems(role: Fields, records: readonly Fields[]): readonly Problem[] {
   const name = recordName(role);
   const state = stateOf(role, 'group');
   if (state === 'offline')
     return isPersistent(role) && numberProperty(role, 'Priority') !== 0 ? [problem('group', name, state, true)] : [];
-  // One file cannot show whether a pending role moves or hangs.
-  if (state === 'pending' && !records.some(hasResourceFailed))
-    return [{ ...problem('group', name, state), failsStrict: true }];
-  const resources = records.map((record) => ({ kind: kindOf(record), record }));
-  const isOnline = ({ record }: { readonly record: Fields }): boolean => !isDown(record);
-  const lost = missingResources(resources, isOnline).map(({ record }) => record);
-  if (lost.length === 0) return stateProblems(role);
-  // A telemetry service or a task for shadow copies does not replace the main resource.
-  const serves =
-    resourcesLostBy({ resources }, isOnline, () => true).length > 0 && !mainResourcesOf(records).some(isDown);
-  const hasFailed = !serves && (state === 'failed' || lost.some(hasResourceFailed));
-  return [
-    problem('group', name, hasFailed ? 'failed' : 'partial_online', !serves),
+  // The resources of a role that moves are offline for a moment.
+  const isMoving = state === 'pending' && !records.some(hasResourceFailed);
+  const { lost, serves } = judgeResources(records, (resource) => !isMoving && isDown(resource));
+  const ofResources = [
     ...lostResourceProblems(lost, !serves),
+    ...records.filter(isPending).map((resource) => problem('resource', recordName(resource), 'pending')),
   ];
+  if (!serves) {
+    const hasFailed = state === 'failed' || lost.some(hasResourceFailed);
+    return [problem('group', name, hasFailed ? 'failed' : 'partial_online', true), ...ofResources];
+  }
+  const ofRole = lost.length === 0 ? stateProblems(role) : [problem('group', name, 'partial_online')];
+  const servesNow = judgeResources(records, (resource) => isDown(resource) || isPending(resource)).serves;
+  return [...(servesNow || ofRole.some(({ isOutage }) => isOutage) ? ofRole : [pendingRole(role)]), ...ofResources];
 }
 
 function isDisconnected(records: ClusterRecords, machine: Fields): boolean {
@@ -119,7 +152,7 @@ export function findServiceProblems(records: ClusterRecords): readonly Problem[]
   const ofRoles = roleRecords(records).flatMap((role) => {
     const resources = resourcesOf(role);
     const hasMachines = isMachineGroup(role) || resources.some(isOfMachine);
-    return hasMachines ? machineRoleProblems(role, resources) : otherRoleProblems(role, resources);
+    return hasMachines ? machineRoleProblems(records, role, resources) : otherRoleProblems(role, resources);
   });
   return [...ofRoles, ...records.machines.flatMap((machine) => machineProblems(records, machine))];
 }
