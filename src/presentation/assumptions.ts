@@ -328,8 +328,9 @@ export function designAssumptions(
       () => null,
     ),
   };
+  const isTried = (kind: FaultKind): boolean => kinds.includes(kind) && tried.includes(kind);
   const isShown = (treatment: Treatment): boolean =>
-    typeof treatment === 'object' ? !tried.includes(treatment.triedWith) : treatment === 'shown';
+    typeof treatment === 'object' ? !isTried(treatment.triedWith) : treatment === 'shown';
   // The cast is safe, because the table has exactly these keys.
   const fields = Object.keys(treatments) as (keyof Assumptions)[];
   return [

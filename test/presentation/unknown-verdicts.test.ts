@@ -4,6 +4,9 @@ import { designFailures } from '../../src/analysis/tolerance/single-faults';
 import { designVerdict } from '../../src/presentation/tolerance/design-verdict';
 import { assumptionsOfFailures } from '../../src/presentation/tolerance/single-faults';
 import { possibleFaults } from '../../src/analysis/failures/faults';
+import { verifyTolerance } from '../../src/analysis/tolerance/verify';
+import type { FaultKind } from '../../src/model/kinds';
+import { verificationAssumptions } from '../../src/presentation/tolerance/text';
 import { runToEnd } from '../../src/util/slices';
 import { run } from '../cli/run';
 import { clusterOf } from '../support/design';
@@ -27,6 +30,21 @@ it.each([
   const cluster = clusterOf(twoLocations('site', `storage SAN { ${storage} }\nserver DC1\nserver DC2`));
   const assumptions = assumptionsOfFailures(cluster, runToEnd(designFailures(new FailureSimulator(cluster))));
   expect(assumptions.filter(({ isShown }) => isShown).map(({ text }) => text)).toEqual(expected);
+});
+
+it.each<readonly [readonly FaultKind[], string]>([
+  [
+    ['link'],
+    'storage Other { site = East }\ndisk Data { storage = Other }\ngroup DB { physical_disk Data  generic_service S { depends_on = Data } }',
+  ],
+  [['node', 'link'], ''],
+])('a missing site is shown with the verdict on %j', (kinds, more) => {
+  const simulator = new FailureSimulator(
+    clusterOf(twoLocations('site', `storage SAN\nserver DC1\nserver DC2\n${more}`)),
+  );
+  const verification = runToEnd(verifyTolerance(simulator, { failures: 1, kinds, ordered: false }));
+  const shown = verificationAssumptions(simulator, verification, []).filter(({ isShown }) => isShown);
+  expect(shown.map(({ text }) => text)).toContain('SAN has no site, so it counts as mirrored between the sites.');
 });
 
 it('a row of the table counts one placement, and marks the cells of the other', () => {

@@ -149,5 +149,8 @@ export function failureQuestions(
 export function triedLocationKinds(cluster: Cluster, outcomes: readonly Outcome[]): readonly FaultKind[] {
   const fatal = outcomes.filter(isFatal).map(({ faults }) => faults);
   if (missesRequirement(cluster, fatal)) return [];
-  return locationKinds.filter((kind) => !fatal.some(([fault, second]) => !second && fault?.kind === kind));
+  const fatalAlone = fatal.filter(({ length }) => length === 1).flat();
+  // What a lost link leaves running depends on the sites too.
+  const fatalKinds = new Set(fatalAlone.map(({ kind }) => (kind === 'link' ? 'site' : kind)));
+  return locationKinds.filter((kind) => !fatalKinds.has(kind));
 }
