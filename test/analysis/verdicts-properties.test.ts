@@ -170,17 +170,15 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     const earlier = checkDesign(design);
     const later = runToEnd(simulationFindings(design, earlier));
     const problems = [...earlier, ...later].filter(({ severity }) => severity === 'error' || severity === 'warning');
-    const survivesEach = (faults: readonly Fault[]): boolean =>
-      faults.length > 0 && faults.every((fault) => oracle.survives([fault]));
-    const isSufficient =
-      tolerates(cluster.tolerates) &&
-      (requiredKinds(cluster) ?? []).every((kind) => survivesEach(possibleFaults(cluster, [kind])));
+    const required = (requiredKinds(cluster) ?? []).map((kind) => possibleFaults(cluster, [kind]));
+    const survives = tolerates(cluster.tolerates) && required.flat().every((fault) => oracle.survives([fault]));
+    const isSufficient = survives && required.every((faults) => faults.length > 0);
     if (isSufficient) expect(later.filter((one) => problems.includes(one))).toEqual([]);
     else expect(problems).not.toEqual([]);
 
     const report = clusterReport({ design: designOf(text), failures: runToEnd(reportedFailures(simulator)) });
-    expect(report.mark === 'red').toBe(!isSufficient && simulator.services.length > 0);
-    if (report.mark === 'green') expect(tolerates(1)).toBe(true);
+    expect(report.mark === 'red').toBe(!survives && simulator.services.length > 0);
+    if (report.mark === 'green') expect(isSufficient && tolerates(1)).toBe(true);
     const isSaid = JSON.stringify(report.cover).includes('unless both are nodes');
     expect(isSaid).toBe(tolerates(2) && cluster.nodes.all.length > 2 && simulator.services.length > 0);
 
