@@ -193,6 +193,9 @@ export function attributeMoves(cluster: Cluster, nesting: Nesting, attribute: At
 export function witnessMoves(cluster: Cluster, [{ block, declaration }, ...around]: Nesting): readonly Fix[] {
   const { label, span } = block;
   if (!label || block.items.length > 0) return [];
+  // A word that cannot be read after the label may be the rest of the value.
+  const nextWord = span.end + declaration.text.slice(span.end).search(/[^ \t]|$/);
+  if (nextWord > span.end && declaration.problems.some((problem) => problem.span.start === nextWord)) return [];
   const value: Value = { kind: label.quoted ? 'string' : 'name', text: label.text, span: label.span };
   const misplaced = asQuorumAttribute(declaration, span, value);
   const [parent, ...outer] = around;
