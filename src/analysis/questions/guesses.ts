@@ -167,7 +167,8 @@ function locationOfEquipment(kind: LocationKind): Guess {
     about: 'survival',
     locationKind: kind,
     elements: (cluster) => equipmentWithout(cluster, kind),
-    canMatter: (_, { kinds }) => kinds.includes(kind) || (kind === 'site' && kinds.includes('link')),
+    canMatter: (_, { kinds }) =>
+      kinds.includes(kind) || (kind === 'site' && (kinds.includes('link') || kinds.includes('switch'))),
     alternatives: (cluster, elements) => [
       { isAsDesigned: true },
       ...locationsOfNodes(cluster, kind).flatMap((location) => {

@@ -42,8 +42,10 @@ export function equipmentWithout(cluster: Cluster, kind: LocationKind): readonly
     .filter((element) => possibleLocations(cluster, kind, element).length > 0);
 }
 
-/** Checks whether a fault takes a location, or cuts it off. */
-export function affectsLocation({ kind, key, sites }: Fault, location: Location): boolean {
+/** Checks whether a fault takes a location, or cuts it off. A storage that names no switches uses those of its site. */
+export function affectsLocation(cluster: Cluster, { kind, key, sites }: Fault, location: Location): boolean {
   if (sites) return location.kind === 'site' && sites.includes(location.name);
+  const failedSwitch = kind === 'switch' && location.kind === 'site' ? cluster.switches.get(key) : undefined;
+  if (failedSwitch) return (siteOf(cluster, failedSwitch) ?? location.key) === location.key;
   return kind === location.kind && key === location.key;
 }

@@ -54,7 +54,7 @@ function* survivalQuestions(
     const simulator = new FailureSimulator(cautiousCluster(cluster, open));
     if (isFatal(simulator.atRest)) return { kind: 'down', outcome: simulator.atRest };
     const location = open.find((tried) => tried.location)?.location;
-    const ofLocation = location ? tested.filter((fault) => affectsLocation(fault, location)) : [];
+    const ofLocation = location ? tested.filter((fault) => affectsLocation(cluster, fault, location)) : [];
     let outcome = yield* firstLossAmong(cluster, simulator, ofLocation);
     if (!location || atOnce > 1) outcome ??= yield* findLoss(simulator);
     if (applicationsWithoutHost(simulator.cluster).length < applicationsWithoutHost(cluster).length)

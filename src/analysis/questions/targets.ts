@@ -83,8 +83,8 @@ function dependsOnOwners({ kind, key }: Fault, owners: Owners): boolean {
   return kind !== 'disk' && kind !== 'storage';
 }
 
-function isRelevant(fault: Fault, { owners, location, movesSmallestFirst }: OpenGuess): boolean {
-  if (location) return affectsLocation(fault, location);
+function isRelevant(cluster: Cluster, fault: Fault, { owners, location, movesSmallestFirst }: OpenGuess): boolean {
+  if (location) return affectsLocation(cluster, fault, location);
   if (movesSmallestFirst) return fault.kind !== 'disk';
   return !owners || dependsOnOwners(fault, owners);
 }
@@ -125,7 +125,7 @@ class TargetTrials {
   }
 
   *run(open: readonly OpenGuess[], faults: readonly Fault[]): Work<Consequence | undefined> {
-    const relevant = faults.filter((fault) => open.every((tried) => isRelevant(fault, tried)));
+    const relevant = faults.filter((fault) => open.every((tried) => isRelevant(this.today.cluster, fault, tried)));
     if (relevant.length === 0) return undefined;
     const simulator = this.#simulatorWith(open);
     const downToday = new Set(this.today.atRest.down.map(({ position }) => position));

@@ -13,6 +13,11 @@ const mirror = 'storage SAN { mirrored = true }\n';
 const unplaced = 'server DC1\nserver DC2\nserver Spare\n';
 const placed = 'server DC1 { site = East }\nserver DC2 { site = West }\n';
 const array = twoLocations('site', `storage SAN\n${placed}`);
+const cabled = `${array.replace('[node, site]', '[node, switch]').replace('storage SAN', '$& { networks = [LAN] }')}
+network LAN
+switch A { site = East }
+switch B { site = West }
+defaults { node { adapter P1 { switch = A  networks = [LAN] }  adapter P2 { switch = B  networks = [LAN] } } }`;
 const inOneSite = (text: string): string => `site Main\n${text.replace(/^rack \w+/gm, '$& { site = Main }')}`;
 const withoutDomain = (kind: string): string =>
   twoLocations(kind, mirror).replace('domain_controllers = [DC1, DC2]', '');
@@ -22,6 +27,7 @@ it.each([
   ['the only array', array, ['site SAN']],
   ['a mirror', twoLocations('site', mirror + placed), []],
   ['an answer about nodes only', array.replace('[node, site]', '[node]'), []],
+  ['an array that would only have the switch of its site', cabled, ['site SAN']],
   ['each kind, without what does not matter', twoLocations('site', `storage SAN\n${unplaced}`), ['site SAN', 'site DC1,DC2']],
   ['racks', twoLocations('rack', `storage SAN\n${unplaced}`), ['rack SAN', 'rack DC1,DC2']],
   ['a server that only matters in the second site', twoLocations('site', `${mirror}server DC1 { site = West }\nserver DC2`), ['site DC2']],
