@@ -11,20 +11,29 @@ function typeOf(resource: Resource): string {
   return essentialTypes.find((essential) => key.endsWith(essential)) ?? key;
 }
 
+function isNetworkName(resource: Resource): boolean {
+  return typeOf(resource) === 'network name';
+}
+
 /** A share is not a resource of a real cluster. */
 function isRealService(resource: Resource): boolean {
-  return isService(resource) && resource.kind !== 'file_share';
+  return isService(resource) && !isNetworkName(resource) && resource.kind !== 'file_share';
+}
+
+/** A design often names a service like its real network name. */
+function isSameResource(left: Resource, right: Resource): boolean {
+  return left.key === right.key && isNetworkName(left) === isNetworkName(right);
 }
 
 function onlyIn(role: Group, other: Group): readonly Resource[] {
-  return role.resources.filter((resource) => other.resources.every(({ key }) => key !== resource.key));
+  return role.resources.filter((resource) => !other.resources.some((candidate) => isSameResource(resource, candidate)));
 }
 
 /** A resource counts as renamed if the real role has a further one of its type. */
 export function deletedResources(designed: Group, real: Group): readonly Resource[] {
   const furtherTypes = new Set(onlyIn(real, designed).map(typeOf));
   return onlyIn(designed, real)
-    .filter((resource) => isRealService(resource) || resource.kind === 'network_name')
+    .filter((resource) => isRealService(resource) || isNetworkName(resource))
     .filter((resource) => !furtherTypes.has(typeOf(resource)));
 }
 

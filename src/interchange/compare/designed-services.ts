@@ -43,13 +43,13 @@ function absentServices(
     const all = real.kind === 'group' ? own : [...own, ...(known.get(`group ${real.group}`) ?? [])];
     const outage = all.find(({ isOutage }) => isOutage);
     if (outage) return outage;
+    const deleted = designed.kind === 'group' && real.kind === 'group' && deletedEssentialResource(designed, real);
+    if (deleted) return problem('resource', deleted.name, 'missing');
     // A virtual machine is paused or saved for a moment while its role moves.
     if (all.some(({ state }) => state === 'pending')) return undefined;
     if (!running.has(real)) return own[0] ?? problem(real.kind, real.name, 'stopped');
     if (designed.kind !== 'group' && real.kind !== 'group' && hasLostSwitch(designed, real))
       return problem(real.kind, real.name, 'without_switch', true);
-    const deleted = designed.kind === 'group' && real.kind === 'group' && deletedEssentialResource(designed, real);
-    if (deleted) return problem('resource', deleted.name, 'missing');
     return own.find(({ state }) => state === 'paused');
   };
 
