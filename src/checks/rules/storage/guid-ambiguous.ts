@@ -35,7 +35,8 @@ function ambiguous(disk: Disk, volume: Volume, nameOf: (key: string) => string |
   const guids = [
     ...new Map(additional.flatMap(({ others }) => others.map((guid) => [normalizedGuid(guid), guid]))).values(),
   ];
-  const subject = volume.path?.text ? volume.path.text : 'a volume';
+  const path = volume.path?.text ?? '';
+  const subject = path === '' ? 'a volume' : path;
   const kept = volume.values.guid === undefined ? 'has no GUID for it' : `uses ${volume.values.guid}`;
   return [
     {
