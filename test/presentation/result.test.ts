@@ -220,6 +220,16 @@ describe('the result of a run', () => {
       { VM1: 'nothing is started again after “offline group VM1”' },
     ],
     [
+      `cluster C
+node A { memory = 8GB }
+node B { memory = 8GB }
+network LAN
+network HB { role = cluster }
+group DB { owner = A  ip_address IP { network = LAN  restart_action = none }  generic_service S { depends_on = IP } }`,
+      'at 0s fail network LAN; at 1m online group DB; at 2m repair network LAN',
+      { DB: 'resource IP has failed and does not start again' },
+    ],
+    [
       resilient,
       'at 0s fail node HV-01; at 10m fail node HV-02',
       { VM1: 'was unmonitored, then moved to HV-03 (in the longest of 2 outages)' },

@@ -104,7 +104,9 @@ export function outageReason(
   if (!wait) return { kind: 'not_recorded' };
   if (outage.to_ms !== null) return howItEnded(run, service, outage);
   const action = wait.why === 'stopped' || wait.why === 'failed' ? actionBehind(run.events, wait.event) : undefined;
-  if (action) return { kind: 'stopped', action, isOrdered: !isDisrupting(action) };
+  // An action that only tries to start or move a role is not why a resource fails.
+  if (action && (wait.why === 'stopped' || isDisrupting(action)))
+    return { kind: 'stopped', action, isOrdered: !isDisrupting(action) };
   return { kind: 'down', loss: service && lossIn(run, service), wait };
 }
 
