@@ -21,7 +21,7 @@ import { candidatesOf } from '../../src/run/placements';
 import { endState, type ClusterState } from '../../src/run/state';
 import { downSubjectsOf } from '../../src/run/status/statuses';
 import { freeMemory } from '../../src/run/subjects';
-import type { Outage, Run, Subject } from '../../src/run/trace';
+import { actionBehind, type Outage, type Run, type Subject } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { sumBy } from '../../src/util/arrays';
 import { clusterOf } from '../support/design';
@@ -148,6 +148,14 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
     const failed_ms = timesOf(text).at(-1);
     return !!resource && failed_ms !== undefined && timesOf(`repair ${resource}`).every((ms) => ms < failed_ms);
   };
+  const leavesResourceFailed = (text: string): boolean =>
+    /^(fail|crash|disconnect|isolate|partition) /.test(text) &&
+    ownNames.some((name) => {
+      const last = run.events.findLast(
+        ({ subject, to }) => subject.kind !== 'group' && subject.name === name && to !== undefined,
+      );
+      return last?.to === 'failed' && actionBehind(run.events, last.id)?.text === text;
+    });
   const host = service.machine?.values.host?.name;
   const isOutsideCluster = host !== undefined && end.get('node', host, 'state') !== 'up';
   // The cluster does not fail a disk that it does not have, or that only the node of this role cannot reach.
@@ -207,6 +215,7 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
         isLastOrder(text) ||
         isOrderForMember(text) ||
         isNeverRepaired(text) ||
+        leavesResourceFailed(text) ||
         run.events.some(({ subject, to }) => to === 'failed' && text.startsWith(`fail resource "${subject.name}"`)) ||
         (!service.group && text === `crash virtual_machine "${service.name}"` && timesOf(text).length > 0) ||
         timesOf(text).some((ms) => ms <= (outages.at(-1)?.from_ms ?? -1)),
