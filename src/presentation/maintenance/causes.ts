@@ -27,7 +27,9 @@ export function describePlanCauses(plan: Maintenance, cite?: Cite): readonly str
   if (plan.isPossible) return [];
   const { unmoved, down } = outageCauses(plan);
   const lacksOnlyMemory = ({ why, causes }: Loss): boolean => why === 'memory' && !causes;
-  const shortage = describeShortage(plan.steps.filter(({ refusals }) => refusals.some(lacksOnlyMemory)));
+  const shortage = describeShortage(
+    plan.steps.filter(({ refusals, stoppedFirst }) => stoppedFirst.length > 0 || refusals.some(lacksOnlyMemory)),
+  );
   const describe = (losses: readonly Loss[], singular: string, plural: string): readonly string[] =>
     describeByReason(
       losses.filter((loss) => shortage.length === 0 || !lacksOnlyMemory(loss)),

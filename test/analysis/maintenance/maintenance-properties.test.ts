@@ -83,6 +83,23 @@ function expectReserve(cluster: Cluster, { steps, actions }: Maintenance): void 
 }
 
 describe('a maintenance plan', () => {
+  it('names the shortage for which it stops a role', () => {
+    const cluster = clusterOf(`cluster C { version = "2012"  quorum { witness = "//FILES/Witness" } }
+defaults { node { memory = 32GB } }
+node H1
+node H2 { memory = 64GB }
+node H3
+node H4
+group V1 { virtual_machine V1 { memory = 16GB } }
+group V2 { virtual_machine V2 { memory = 24GB } }
+group V3 { virtual_machine V3 { memory = 2GB } }
+group V4 { owner = H2  virtual_machine V4 { memory = 12GB } }
+group V5 { priority = low  virtual_machine V5 { memory = 24GB } }`);
+    const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 20 * 60_000 }));
+    expect(plan.steps.flatMap(({ stoppedFirst }) => stoppedFirst)).toHaveLength(1);
+    expect(describePlanCauses(plan)).toEqual([expect.stringContaining('While H2 is off')]);
+  });
+
   it('agrees with a simulation of its scenario', () => {
     const seen = { possible: 0, impossible: 0, reserve: 0 };
     fc.assert(
