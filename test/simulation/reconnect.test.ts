@@ -9,7 +9,7 @@ import { clusterOf } from '../support/design';
 const minute = 60_000;
 
 /** A1 and A2 share a subnet, and B1 has another. */
-function designOf(reconnectTime: string, statements: readonly string[], further: string) {
+function designOf(reconnectTime: string, statements: readonly string[], further: string, blocks = '') {
   return clusterOf(`cluster C { version = "2022"  quorum { witness = "account" } }
 site A
 site B
@@ -27,14 +27,15 @@ group Print {
   ${further}
 }
 group Web { owner = A1  virtual_machine Web { memory = 1GB  reconnect_time = ${reconnectTime} } }
+${blocks}
 scenario S {
 ${statements.join('\n')}
 }`);
 }
 
-/** `further`: more resources of the role Print. */
-function runOf(reconnectTime: string, statements: readonly string[], further = '') {
-  const cluster = designOf(reconnectTime, statements, further);
+/** `further`: more resources of the role Print. `blocks`: more of the design. */
+function runOf(reconnectTime: string, statements: readonly string[], further = '', blocks = '') {
+  const cluster = designOf(reconnectTime, statements, further, blocks);
   const [scenario] = cluster.scenarios.all;
   if (!scenario) throw new Error('The scenario was not read.');
   return simulate(cluster, inputOfScenario(scenario));
@@ -47,6 +48,12 @@ function minutesOf(outages: readonly Outage[]): readonly number[] {
 const toB = 'at 0s move group Print to B1';
 
 describe('reconnect_time', () => {
+  it('is why an NLB cluster loses a member', () => {
+    const { events } = runOf('10m', ['at 0s move group Web to B1'], '', 'nlb_cluster Farm { members = [Web] }');
+    const loss = events.find(({ subject }) => subject.name === 'Farm');
+    expect(events.find(({ id }) => id === loss?.cause)?.code).toBe('cut_off');
+  });
+
   it.each([
     ['a move within the subnet', ['at 0s move group Print to A2'], [0]],
     ['a move to the other subnet', [toB], [10]],

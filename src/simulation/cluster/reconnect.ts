@@ -91,6 +91,7 @@ function recordReach(engine: Engine, resource: ResourceRun, machine: MachineRun,
       : `Clients have found ${subject.name} at its new address`,
     sets: setCutOff(engine, machine, sought !== undefined),
   });
+  machine.lastEvent = engine.clientAccessChanged;
 }
 
 /** Keeps clients from a virtual machine at least until `end_ms`, when they have found `sought`. */
