@@ -109,12 +109,6 @@ export function nodesOfDisk(cluster: Cluster, disk: Disk): readonly ClusterNode[
   return owners.filter((node) => storages.length === 0 || storages.some((storage) => reaches(node, storage)));
 }
 
-/** Returns the name of a volume for messages: its path or, if it has none, its GUID. */
-export function nameOfVolume({ path, values }: Volume): string {
-  if (path !== undefined && path.text !== '') return path.text;
-  return values.guid === undefined ? 'a volume' : `volume ${values.guid}`;
-}
-
 /** Checks whether a volume needs a drive letter. Volumes that are mounted in a folder or only have a GUID need none. */
 export function isLettered({ path }: Volume): boolean {
   return path !== undefined && /^[a-z]:$/i.test(path.text);
