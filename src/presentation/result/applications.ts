@@ -109,15 +109,14 @@ export function leadWithApplications(
     describeState(state, formatApplications(subjects, 1), names.length) + but + loss,
   );
 
-  // A guessed start time can appear between a figure and this sentence.
-  const who = isDown && names.length === 1 && but + loss === '' ? 'It' : names[0];
-  const isSameLength = affected.length > 1 && affected[0]?.outage_ms === longest?.outage_ms;
+  const who = names.length === 1 && but + loss === '' ? 'It' : names[0];
+  const isSameLength = affected[0]?.outage_ms === longest?.outage_ms;
   // The reservation names one service and counts more; the headline of the services names up to two.
   const addsNothing = isRed
     ? but !== '' && isClusterRunning && !recovery && down.length !== 2
     : affected.length === 0 || isSameLength || reservation !== undefined;
   const sentences = [
-    longest && `${who ?? ''} ${describeOutageReason(run, longest, reasonOf(longest))}.`,
+    isDown && `${who ?? ''} ${describeOutageReason(run, longest, reasonOf(longest))}.`,
     !addsNothing && `${services.headline}.`,
     services.sentence,
   ];

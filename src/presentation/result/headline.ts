@@ -6,7 +6,7 @@ import type { ServiceKind } from '../../analysis/failures/services';
 import { namesLosingData, describeState, formatServiceCount, serviceNouns } from '../../analysis/failures/wording';
 import type { Recovery } from '../../analysis/recovery/recovery';
 import { siteKeepingQuorum } from '../../analysis/result/links';
-import { movedRoles, type MovedRole } from '../../analysis/result/moved';
+import { movedRoles } from '../../analysis/result/moved';
 import { runResult, type Affected, type Mark, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
@@ -27,14 +27,12 @@ import { fittingHeadline } from '../headline-length';
 import { describeUntestedApplications } from '../without-host';
 import { leadWithApplications, type ResultTexts } from './applications';
 import { caveatsOfRun } from './caveats';
-import { describeMoved, isOnlyMove } from './moved';
+import { describeMoved } from './moved';
 import {
   describeAfterOutage,
   describeBack,
   describeInterrupted,
   describeLostResources,
-  describeOutageReason,
-  describeResiliencyWait,
   reasonsOfDown,
   describeStopCause,
 } from './reasons';
@@ -221,38 +219,6 @@ function whyDown(run: Run, result: RunResult): readonly string[] {
   return byReason.map(([why, some]) => (isNamed ? `${capitalised(why)}.` : `${namesOf(some)}: ${why}.`));
 }
 
-/** Explains outages that have all ended by the longest one, and says which roles have moved. */
-function whyInterrupted(run: Run, { affected, reasonOf }: RunResult, moved: readonly MovedRole[]): string {
-  const [longest, next] = affected;
-  const moves = describeMoved(moved);
-  if (!longest) return paragraph('Every role kept running.', moves);
-  const [only, second] = longest.outages;
-  const wait = only && !second ? describeResiliencyWait(run, only) : undefined;
-  if (wait) return paragraph(wait, moves);
-  const [reason, { name }] = [reasonOf(longest), longest.subject];
-  const isLongest = next !== undefined && next.outage_ms !== longest.outage_ms;
-  if (moves && isOnlyMove(reason) && (next ?? second ?? moved[1]))
-    return paragraph(moves, isLongest && `${name} took longest.`);
-  const who = isLongest ? `${name}, which took longest,` : next ? name : 'It';
-  const isSaid = moved.length === 1 && reason.kind === 'interrupted' && reason.movedTo === moved[0]?.owner;
-  return paragraph(`${who} ${describeOutageReason(run, longest, reason)}.`, !isSaid && moves);
-}
-
-/** Names the guest clusters that had lost quorum, unless the sentence before is about one of them. Begins with a space. */
-function describeLostGuestQuorum({ affected, reasonOf }: RunResult): string {
-  const guests = affected.filter((one) => {
-    const reason = reasonOf(one);
-    return (
-      one.subject.kind === 'guest_cluster' &&
-      reason.kind === 'interrupted' &&
-      reason.waitFor('guest_quorum') !== undefined
-    );
-  });
-  const others = guests.filter((one) => one !== affected[0]);
-  if (others.length === 0) return '';
-  return ` The guest ${others.length === 1 ? 'cluster' : 'clusters'} ${namesOf(others)} had lost quorum.`;
-}
-
 /** Ends the headline of a result for which there are steps. */
 function describeHelp(recovery: Recovery | undefined): string {
   if (!recovery) return '';
@@ -380,11 +346,15 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
   );
   const label = affected.length > 0 ? 'Available' : 'No outage';
   if (!first) {
-    const sentence = whyInterrupted(run, result, moved) + describeLostGuestQuorum(result);
+    const sentence = affected.length > 0 ? '' : paragraph('Every role kept running.', describeMoved(moved));
     const outdated = describeOutdatedReplicas(cluster, run).slice(0, maxNotes);
     return { mark, label, headline: back, sentence, notes: notesOf(outdated.map((text) => ({ text }))) };
   }
-  const words = { mark, sentence: paragraph(first.text, describeMoved(moved)), notes: notesOf(others) };
+  const words = {
+    mark,
+    sentence: paragraph(first.text, affected.length === 0 && describeMoved(moved)),
+    notes: notesOf(others),
+  };
   if (first.isAboutUntested)
     return { ...words, label: 'Not tested', headline: 'The design does not say what this failure does' };
   if (affected.length === 0 && result.besideMachines.length > 0) {
@@ -410,10 +380,7 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
     mark,
     label,
     headline: dataLoss.length > 0 ? `${describeWhereBack(cluster, run, affected)}. Data may be lost` : headline,
-    sentence: paragraph(
-      `${steps} ${describeLongestOutage(affected, longest)}${describeWaits(cluster, run, recoverySteps)}.`,
-      moved.length > 1 && describeMoved(moved),
-    ),
+    sentence: `${steps} ${describeLongestOutage(affected, longest)}${describeWaits(cluster, run, recoverySteps)}.`,
     notes: notesOf([...cautions.filter(({ text }) => text !== steps), ...copies.map((text) => ({ text }))]),
   };
 }

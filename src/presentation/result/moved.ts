@@ -1,7 +1,6 @@
 /** The sentence of a result that counts the roles that have moved. */
 
 import type { MovedRole } from '../../analysis/result/moved';
-import type { OutageReason } from '../../analysis/result/reasons';
 import { distinct } from '../../util/arrays';
 import { formatCount, formatList, paragraph } from '../../util/text';
 
@@ -36,11 +35,4 @@ export function describeMoved(moved: readonly MovedRole[]): string {
     describeInCluster(moved.filter(({ role }) => role.guestCluster === undefined)),
     inGuests && `In the guests, ${inGuests}`,
   );
-}
-
-/** Whether nothing but the move of its role explains an outage. */
-export function isOnlyMove(reason: OutageReason): boolean {
-  if (reason.kind !== 'interrupted' || reason.movedTo === undefined) return false;
-  const { unreachable, rejection, awaitedAction, retry, waitFor } = reason;
-  return !(unreachable ?? rejection ?? awaitedAction ?? retry ?? waitFor('preempted') ?? waitFor('preempting'));
 }
