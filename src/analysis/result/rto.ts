@@ -1,0 +1,88 @@
+/** Holds the outages of a run to the RTOs of the design. Each failure of a scenario has the whole RTO for itself. */
+
+import type { Cluster } from '../../model/cluster';
+import { faultKinds } from '../../model/kinds';
+import { tierHoldersOf, type Scope, type TierHolder } from '../../model/tiers';
+import { memberOfSubject, memberOutagesIn } from '../../run/applications';
+import { totalDuration } from '../../run/outages';
+import { actionBehind, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { groupBy } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
+import { missedRtoOf, scopeOf, targetsOfHolder } from '../recovery/scope';
+
+/** The time for which one failure keeps something down, and the RTO for that failure. */
+export interface TimedDowntime {
+  readonly holder: TierHolder;
+  readonly outage_ms: number;
+  readonly rto_ms: number;
+  readonly isMissed: boolean;
+}
+
+const tiersByHolder = memoize(tierHoldersOf);
+
+const actionsOf = memoize(({ events }: Run) => events.filter(({ kind }) => kind === 'action'));
+
+function isDisaster(cluster: Cluster, { action, subject }: TraceEvent): boolean {
+  const kind = faultKinds.find((candidate) => candidate === subject.kind);
+  const isFailure = action?.phrase.verb === 'fail' || action?.phrase.form === 'disconnect site';
+  return isFailure && kind !== undefined && scopeOf(cluster, { kind, key: subject.name.toLowerCase() }) === 'disaster';
+}
+
+/** Returns the time of the actions that an outage follows from; undefined if it began before all of them. */
+function timeOfFailure(run: Run, { began, from_ms }: Outage): number | undefined {
+  if (began === null) return undefined;
+  return (actionBehind(run.events, began) ?? actionsOf(run).findLast(({ time_ms }) => time_ms <= from_ms))?.time_ms;
+}
+
+function scopeBetween(cluster: Cluster, run: Run, from_ms: number, to_ms: number): Scope {
+  const actions = actionsOf(run).filter(({ time_ms }) => from_ms <= time_ms && time_ms < to_ms);
+  return actions.some((action) => isDisaster(cluster, action)) ? 'disaster' : 'component';
+}
+
+function largestExcessFirst(left: TimedDowntime, right: TimedDowntime): number {
+  return right.outage_ms - right.rto_ms - (left.outage_ms - left.rto_ms);
+}
+
+/** Returns the downtime that comes closest to its RTO, or exceeds it most. What stays down has none. */
+function worstDowntime(cluster: Cluster, run: Run, holder: TierHolder): TimedDowntime | undefined {
+  const tier = tiersByHolder(cluster).get(holder);
+  const outages = memberOutagesIn(cluster, run)(holder);
+  if (!tier || outages.length === 0 || totalDuration(outages) === Infinity) return undefined;
+  const downtimes = [...groupBy(outages, (outage) => timeOfFailure(run, outage))].flatMap(([failed_ms, caused]) => {
+    if (failed_ms === undefined) return [];
+    const scope = scopeBetween(cluster, run, failed_ms, caused.at(-1)?.to_ms ?? Infinity);
+    const outage_ms = totalDuration(caused);
+    const { rto_ms } = targetsOfHolder(cluster, holder, tier, scope);
+    const isMissed = missedRtoOf(cluster, holder, scope, outage_ms) !== undefined;
+    return rto_ms < Infinity ? { holder, outage_ms, rto_ms, isMissed } : [];
+  });
+  return downtimes.sort(largestExcessFirst)[0];
+}
+
+/** Returns what is back later than its RTO allows, the largest excess first. */
+export function exceededRtos(cluster: Cluster, run: Run): readonly TimedDowntime[] {
+  return [...tiersByHolder(cluster).keys()]
+    .flatMap((holder) => worstDowntime(cluster, run, holder) ?? [])
+    .filter(({ isMissed }) => isMissed)
+    .sort(largestExcessFirst);
+}
+
+/** Returns whose tier applies to a subject. A workload has the tier of its virtual machine. */
+export function tierHolderOf(cluster: Cluster, subject: Subject): TierHolder | undefined {
+  if (subject.kind === 'workload')
+    return cluster.virtualMachines.get(cluster.workloads.get(subject.name.toLowerCase())?.machine);
+  const member = memberOfSubject(cluster, subject);
+  const isHolder = member?.kind === 'application' || member?.kind === 'virtual_machine' || member?.kind === 'group';
+  return isHolder ? member : undefined;
+}
+
+/**
+ * Returns the RTO in ms with which the sum of the outages of a subject is compared. Undefined if it has none, if it stays
+ * down, or if its outages follow from several failures.
+ */
+export function rtoOfSubject(cluster: Cluster, run: Run, subject: Subject): number | undefined {
+  const holder = tierHolderOf(cluster, subject);
+  const downtime = holder && worstDowntime(cluster, run, holder);
+  const isWhole = holder && downtime?.outage_ms === totalDuration(memberOutagesIn(cluster, run)(holder));
+  return isWhole ? downtime.rto_ms : undefined;
+}
