@@ -45,14 +45,19 @@ export function answer(mark: AnswerMark, text: string): Part {
   return { kind: 'answer', mark, text };
 }
 
-/** Returns the sentence that answers the question of a command. */
-export function answerIn(parts: Printout): string {
+export interface MarkedAnswer {
+  readonly mark: AnswerMark;
+  readonly text: string;
+}
+
+/** Returns the sentence that answers the question of a command. Its text is empty if there is none. */
+export function answerIn(parts: Printout): MarkedAnswer {
   for (const part of parts.filter((other) => typeof other !== 'string')) {
-    if (part.kind === 'answer') return part.text;
-    const inner = part.kind === 'variants' ? answerIn(part.terminal()) : '';
-    if (inner !== '') return inner;
+    if (part.kind === 'answer') return part;
+    const inner = part.kind === 'variants' ? answerIn(part.terminal()) : undefined;
+    if (inner?.text) return inner;
   }
-  return '';
+  return { mark: 'none', text: '' };
 }
 
 /** One of several results, such as that of a scenario. */

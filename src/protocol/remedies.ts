@@ -7,6 +7,8 @@ export interface RemedyView {
   readonly title: string;
   /** The headline of the same answer with the change. */
   readonly then: string;
+  /** The mark of that headline. */
+  readonly mark: 'green' | 'amber' | 'red' | 'none';
   /** Whom it helps if that is not all, and its price; can be empty. */
   readonly remark: string;
   /** Whether the answer is no longer red. */

@@ -116,7 +116,7 @@ function searchRemedies(call: MaintenanceCall, design: Design): OfferSearch {
     const request = requestOf(call, cluster);
     const plan = yield* planMaintenance(cluster, request);
     const questions = yield* maintenanceQuestions(cluster, request, plan);
-    return withQuestionCount(answerIn(maintenanceText(cluster, plan)), questions);
+    return withQuestionCount(answerIn(maintenanceText(cluster, plan, questionViews(cluster, questions))), questions);
   });
 }
 

@@ -11,6 +11,7 @@ import { targetsOfDesign } from '../../analysis/targets/misses';
 import { designFailures } from '../../analysis/tolerance/single-faults';
 import type { Design } from '../../model/design';
 import { assumptionLines, describeErrors } from '../../presentation/assumptions';
+import type { MarkedAnswer } from '../../presentation/printout';
 import { questionLines, withQuestions } from '../../presentation/questions/verdict';
 import { questionViews } from '../../presentation/questions/view';
 import { calculateAndOfferRemedies, offerRemedies } from '../../presentation/remedies/offers';
@@ -39,8 +40,9 @@ function* overviewOf(design: Design) {
   return { headline: `${cluster.name} ${predicate}.`, mark, sentence, targets, failures, notes, questions };
 }
 
-function* headlineOf({ design }: { readonly design: Design }): Work<string> {
-  return (yield* overviewOf(design)).headline;
+function* headlineOf({ design }: { readonly design: Design }): Work<MarkedAnswer> {
+  const { mark, headline } = yield* overviewOf(design);
+  return { mark, text: headline };
 }
 
 export function overviewCommand(call: OverviewCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {

@@ -17,8 +17,8 @@ export function checkRemedyOptions({ file, apply, write }: RemedyCall): void {
   refuseStandardInput([file], '--write');
 }
 
-function remedyJson({ title, then, passes, remark }: RemedyView): object {
-  return { title, then, passes, remark };
+function remedyJson({ title, then, mark, passes, remark }: RemedyView): object {
+  return { title, then, mark, passes, remark };
 }
 
 interface RemedySource {

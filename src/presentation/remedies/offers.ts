@@ -19,6 +19,7 @@ import { distinct } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
 import { formatCount, formatNumber, formatSome, paragraph } from '../../util/text';
 import { describeGap } from '../assumptions';
+import type { MarkedAnswer } from '../printout';
 import { formatFaults } from '../recovery/instruction';
 
 export interface RemedyOffer {
@@ -29,7 +30,7 @@ export interface RemedyOffer {
 export type OfferSearch = RemedySearch<RemedyOffer>;
 
 /** Returns the headline that the command or page gives for a changed design, as a sentence. */
-export type HeadlineOf<Answer> = (changed: AnsweredDesign<Answer>) => Work<string>;
+export type HeadlineOf<Answer> = (changed: AnsweredDesign<Answer>) => Work<MarkedAnswer>;
 
 function isTooLarge({ virtualMachines }: Cluster): boolean {
   return virtualMachines.all.length > maxTestedMachines;
@@ -51,8 +52,8 @@ export function describeNoRemedy(cluster: Cluster, lastResort?: string): string 
 export const lastResortOfMaintenance = 'Announce the outage.';
 
 /** For a headline that does not count its open questions itself. */
-export function withQuestionCount(headline: string, { length }: readonly unknown[]): string {
-  return paragraph(headline, length > 0 && `${formatCount(length, 'question is', 'questions are')} open.`);
+export function withQuestionCount({ mark, text }: MarkedAnswer, { length }: readonly unknown[]): MarkedAnswer {
+  return { mark, text: paragraph(text, length > 0 && `${formatCount(length, 'question is', 'questions are')} open.`) };
 }
 
 export function changedFiles(original: Design, changed: Design): readonly ChangedFile[] {
@@ -86,9 +87,11 @@ export function* offerRemedies<Answer>(
   for (const { found, ...progress } of findRemedies(today, trial)) {
     yield progress;
     if (!found) continue;
+    const { mark, text } = yield* mapProgress(headlineOf(found), () => progress);
     const view = {
       title: found.remedy.title,
-      then: yield* mapProgress(headlineOf(found), () => progress),
+      then: text,
+      mark,
       remark: describeRemedy(today.answer, found, trial),
       passes: trial.passes(found.answer),
     };

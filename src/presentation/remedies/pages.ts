@@ -16,6 +16,8 @@ import { maintenanceSettingsOf } from '../../model/maintenance';
 import type { RemedyQuestion } from '../../protocol/remedies';
 import type { ToleranceChoice } from '../../protocol/tolerance';
 import { maintenanceView } from '../maintenance/plan';
+import { type MarkedAnswer, markOfState } from '../printout';
+import { questionViews } from '../questions/view';
 import { targetsView } from '../targets/table';
 import { describeDesignErrors } from '../targets/verdict';
 import { emptyResults, kindsOf, requestOf, withSteps } from '../tolerance/results';
@@ -23,16 +25,20 @@ import { tolerancePageSteps } from '../tolerance/steps';
 import { toleranceVerdict } from '../tolerance/verdict';
 import { calculateAndOfferRemedies, type OfferSearch, withQuestionCount } from './offers';
 
-export function* targetsHeadline({ design, answer }: AnsweredDesign<TargetsVerdict>): Work<string> {
+function headlineOfVerdict({ state, title }: { readonly state: string; readonly title: string }): MarkedAnswer {
+  return { mark: markOfState(state), text: `${title}.` };
+}
+
+export function* targetsHeadline({ design, answer }: AnsweredDesign<TargetsVerdict>): Work<MarkedAnswer> {
   const { cluster } = design;
   const errors = describeDesignErrors(errorFindings(design));
   const questions = yield* targetQuestions(new FailureSimulator(cluster), answer, errors);
   const { verdict, facts } = targetsView(cluster, answer, errors, questions);
   // A red headline does not count the facts that may still turn it.
-  return withQuestionCount(`${verdict.title}.`, verdict.state === 'failed' ? facts : []);
+  return withQuestionCount(headlineOfVerdict(verdict), verdict.state === 'failed' ? facts : []);
 }
 
-function* toleranceHeadline(design: Design, choice: ToleranceChoice): Work<string> {
+function* toleranceHeadline(design: Design, choice: ToleranceChoice): Work<MarkedAnswer> {
   let results = emptyResults(design, choice);
   let hasAsked = false;
   for (const step of tolerancePageSteps(design.cluster, requestOf(results.failures, results.kinds))) {
@@ -42,7 +48,7 @@ function* toleranceHeadline(design: Design, choice: ToleranceChoice): Work<strin
     results = withSteps(results, [step]);
     yield { done: results.done, total: results.plan.total };
   }
-  return `${toleranceVerdict({ ...results, state: 'done' }).title}.`;
+  return headlineOfVerdict(toleranceVerdict({ ...results, state: 'done' }));
 }
 
 /** The verdict of the page is only red for the failures that the design must survive. */
@@ -63,7 +69,8 @@ function maintenanceRemedies(design: Design, order: MaintenanceRequest['order'])
   return calculateAndOfferRemedies(design, maintenanceTrial(requestFor), function* ({ design: { cluster } }) {
     const plan = yield* planMaintenance(cluster, requestFor(cluster));
     const questions = yield* maintenanceQuestions(cluster, requestFor(cluster), plan);
-    return withQuestionCount(`${maintenanceView(cluster, plan).verdict.title}.`, questions);
+    const { verdict } = maintenanceView(cluster, plan, questionViews(cluster, questions));
+    return withQuestionCount(headlineOfVerdict(verdict), questions);
   });
 }
 

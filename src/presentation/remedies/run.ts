@@ -8,6 +8,7 @@ import { runTrial, type SimulatedRun } from '../../analysis/remedies/trials/run'
 import type { Design } from '../../model/design';
 import type { Run } from '../../run/trace';
 import { mapProgress } from '../../util/slices';
+import type { MarkedAnswer } from '../printout';
 import { describeResult } from '../result/headline';
 import {
   allOffers,
@@ -18,10 +19,10 @@ import {
   withQuestionCount,
 } from './offers';
 
-function* headlineOf({ answer: { cluster, run } }: AnsweredDesign<SimulatedRun>): Work<string> {
+function* headlineOf({ answer: { cluster, run } }: AnsweredDesign<SimulatedRun>): Work<MarkedAnswer> {
   const recovery = yield* mapProgress(findRecoveryInSlices(cluster, run), () => ({ done: 0, total: 1 }));
-  const { headline } = describeResult(cluster, run, recovery);
-  return withQuestionCount(`${headline}.`, yield* scenarioQuestions(cluster, run));
+  const { mark, headline } = describeResult(cluster, run, recovery);
+  return withQuestionCount({ mark, text: `${headline}.` }, yield* scenarioQuestions(cluster, run));
 }
 
 export function runRemedies(design: Design, run: Run): OfferSearch {
@@ -32,8 +33,8 @@ export function runRemedies(design: Design, run: Run): OfferSearch {
 export function* runSuggestions(design: Design, run: Run): Work<readonly RemedyOffer[]> {
   const facts: RemedyOffer[] = [];
   for (const fact of yield* findMissingFacts(design, run)) {
-    const then = yield* headlineOf(fact);
-    const view = { title: fact.remedy.title, then, remark: '', passes: false, isFact: true } as const;
+    const { mark, text } = yield* headlineOf(fact);
+    const view = { title: fact.remedy.title, then: text, mark, remark: '', passes: false, isFact: true } as const;
     facts.push({ view, files: changedFiles(design, fact.design) });
   }
   return [...facts, ...(yield* allOffers(runRemedies(design, run)))];

@@ -1,7 +1,16 @@
 /** The section *What would help* of a command. */
 import type { RemedyView } from '../../protocol/remedies';
 import { paragraph } from '../../util/text';
-import { deferred, heading, type Part, type Printout, quoteArgument, unwrapped } from '../printout';
+import {
+  deferred,
+  heading,
+  markedResult,
+  type Part,
+  type Printout,
+  quoteArgument,
+  unwrapped,
+  variants,
+} from '../printout';
 
 /**
  * `next` searches one more remedy, so a terminal gets each as soon as it is found. `note` is printed if there is none.
@@ -21,8 +30,12 @@ export function remediesText(next: () => RemedyView | undefined, note: string, m
     deferred(() => {
       const remedy = next();
       if (!remedy) return end(first);
-      const { title, then, remark } = remedy;
-      return [`  - ${title}.`, `    ${paragraph('Then:', then, remark)}`, rest(first ?? remedy)];
+      const { title, then, mark, remark } = remedy;
+      const result = variants(
+        () => [`    ${paragraph('Then:', then, remark)}`],
+        () => [markedResult(mark, `    Then: ${then}`), ...(remark ? [`      ${remark}`] : [])],
+      );
+      return [`  - ${title}.`, result, rest(first ?? remedy)];
     });
   return ['', heading('What would help:'), rest()];
 }

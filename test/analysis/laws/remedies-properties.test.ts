@@ -54,6 +54,7 @@ it.each<readonly [string, (text: string) => readonly string[], fc.Arbitrary<stri
     expect(remedy.then.replace(/ \d+ questions? (?:is|are) open\.$/, ''), remedy.title).toBe(
       headline.replace(/ \d+ questions? (?:is|are) open\.$/, ''),
     );
+    expect(mark, remedy.title).toBe({ green: '√', amber: '!', red: '×', none: '' }[remedy.mark]);
     expect(mark !== '×', remedy.title).toBe(remedy.passes);
     const { open_questions = [] } = await jsonOf(args, changed);
     if (remedy.passes && open_questions.length > 0) expect(remedy.then, remedy.title).toContain('question');
