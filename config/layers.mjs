@@ -3,7 +3,7 @@ const engine = [...base, 'src/checks', 'src/run', 'src/simulation', 'src/analysi
 const core = [...engine, 'src/diagram', 'src/interchange', 'src/protocol', 'src/presentation'];
 
 /**
- * The source layers, and which of them each may import. Lint enforces this table (eslint.config.mjs).
+ * The source layers, and which of them each may import. Lint enforces this table.
  *
  * `packages` lists the npm packages that a layer may import; a layer without this key may import none.
  */

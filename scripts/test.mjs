@@ -1,7 +1,7 @@
 // npm test: installs missing packages, builds, and runs the quick suites, without the tests tagged `slow`. It
 // shows progress and failures, and the total in the last line. The whole output of each suite is in out/logs/tests.
 //   --all       runs all cases, and the other suites too
-//   --only unit,browser,newcomer,smoke,host,tools,pages,properties,types  runs all cases of only these suites
+//   --only unit,browser,newcomer,smoke,host,tools,pages,properties,types,lint  runs all cases of only these suites
 //   --only windows  runs the suite that needs Wine, which runs only on request
 //   --deep      runs the properties with new seeds instead; its options are in lib/deep-run.mjs
 //   --lanes 1   runs one suite after another; by default, those after `unit` run two at a time
@@ -24,8 +24,8 @@ import { runAndRead, runMain } from './lib/run.mjs';
 import { howToGetChromium, installChromium } from './workbench/chromium.mjs';
 import { serverNode } from './workbench/node.mjs';
 
-/** Folders whose tests start other programs: npm, PowerShell, the bundled command, scripts, or a browser. */
-const tools = ['test/package/', 'test/powershell/', 'test/program/', 'test/scripts/'];
+/** Folders whose tests start other programs: lint, npm, PowerShell, the bundled command, scripts, or a browser. */
+const tools = ['test/lint/', 'test/package/', 'test/powershell/', 'test/program/', 'test/scripts/'];
 const pages = ['test/webview/'];
 /** The end of the names of files that try an invariant on many or large generated designs. */
 const properties = 'properties.test.ts';
@@ -46,6 +46,8 @@ const vitest = [
  * workers come last, to use both processors until the end.
  */
 const suites = {
+  types: { args: ['scripts/types.mjs'], files: [], inLane: false },
+  lint: { args: ['scripts/lint.mjs'], files: [], inLane: false },
   unit: {
     args: [...vitest, ...[...tools, ...pages].map((folder) => `--exclude=${folder}**`), `--exclude=**/*${properties}`],
     files: [],
@@ -56,17 +58,19 @@ const suites = {
   host: { args: ['scripts/test-host.mjs'], files: [], inLane: true },
   properties: { args: [...vitest, '--maxWorkers=1'], files: [properties], inLane: true },
   smoke: { args: ['test/browser/run.mjs'], files: ['smoke'], inLane: true },
-  types: { args: ['scripts/types.mjs'], files: [], inLane: true },
   tools: { args: vitest, files: tools, inLane: true },
   pages: { args: vitest, files: pages, inLane: true },
   windows: { args: ['scripts/test-windows.mjs'], files: [], inLane: false },
 };
 
-const quick = ['unit', 'smoke'];
+/** These suites run first. If one of them fails, no test is run. */
+const staticChecks = new Set(['types', 'lint']);
+
+const quick = ['types', 'unit', 'smoke'];
 const all = Object.keys(suites).filter((name) => name !== 'windows');
 
 /** Suites that do not need the build. */
-const onSources = new Set(['unit', 'properties', 'types', 'windows']);
+const onSources = new Set([...staticChecks, 'unit', 'properties', 'windows']);
 
 /** Suites that use the packaged extension. */
 const onPackage = new Set(['browser', 'newcomer', 'smoke']);
@@ -135,7 +139,7 @@ async function suite({ title, args: [script, ...rest], files }) {
   const secondLog = `${logs}/${title}-second-try.log`;
   removeTree(inProject(secondLog));
   const first = await attempt(title, [...args, ...files], `${logs}/${title}.log`);
-  if (first.failed === 0 || !process.env['CI']) return { title, ...first };
+  if (first.failed === 0 || !process.env['CI'] || staticChecks.has(title)) return { title, ...first };
   const failedFiles = first.failedIn.length > 0 ? first.failedIn : files;
   const again = await attempt(`${title} (second try)`, [...args, ...failedFiles], secondLog);
   return { title, ...afterSecondTry(first, again) };
@@ -173,7 +177,12 @@ async function runAll({ runs, lanes }) {
   mkdirSync(inProject(logs), { recursive: true });
   console.log(`Running ${titles.join(', ')}. The output of each suite goes to ${logs}.`);
   const results = [];
-  for (const run of runs) if (!run.inLane) results.push(await suite(run));
+  for (const run of runs) if (staticChecks.has(run.title)) results.push(await suite(run));
+  if (results.some(({ failed }) => failed > 0)) {
+    console.log('No test was run. Correct these errors first.');
+    return results;
+  }
+  for (const run of runs) if (!run.inLane && !staticChecks.has(run.title)) results.push(await suite(run));
   try {
     await prepareExtension(titles);
   } catch (error) {
@@ -195,8 +204,7 @@ async function runSuites() {
   for (const line of summary.lines) console.log(line);
   if (skipped.length > 0)
     console.log(`Not run, because there is no browser: ${skipped.join(', ')}. ${howToGetChromium}`);
-  if (chosen.isQuick)
-    console.log('These are the quick tests. "npm test -- --all" also runs the slow ones and checks the types.');
+  if (chosen.isQuick) console.log('These are the quick tests. "npm test -- --all" also runs lint and the slow tests.');
   return summary.total;
 }
 

@@ -13,7 +13,6 @@ jobs:
         with:
           node-version: 20
       - run: npm test -- --all --strict --require-browser
-      - run: npm run lint
       - uses: actions/upload-artifact@v6
         if: always()
         with:

@@ -1,6 +1,5 @@
-// ESLint rules against two habits that save lines and cost the reader time.
+// Lint rules against two habits that save lines and cost the reader time.
 
-/** @type {import('eslint').Rule.RuleModule} */
 const separateDeclarations = {
   meta: {
     type: 'suggestion',
@@ -19,7 +18,6 @@ const separateDeclarations = {
   }),
 };
 
-/** @type {import('eslint').Rule.RuleModule} */
 const descriptiveNames = {
   meta: {
     type: 'suggestion',
@@ -37,7 +35,7 @@ const descriptiveNames = {
   }),
 };
 
-/** @type {import('eslint').ESLint.Plugin} */
-export const clarityPlugin = {
+export default {
+  meta: { name: 'clarity' },
   rules: { 'separate-declarations': separateDeclarations, 'descriptive-names': descriptiveNames },
 };

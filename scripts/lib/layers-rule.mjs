@@ -1,4 +1,4 @@
-// ESLint rule for the import table in `config/layers.mjs`, and settings of ESLint's own rules for the pure layers.
+// Lint rules for the tables in `config/layers.mjs`: what a layer may import, and which layers are pure.
 import path from 'node:path';
 import { pureLayers, layers, simulationLayers } from '../../config/layers.mjs';
 import { cycleThrough, importGraph, importsOf, withoutExtension } from './import-graph.mjs';
@@ -69,7 +69,9 @@ export function importProblem(file, imported, typeOnly) {
   return allowedLayers.includes(targetLayer) ? undefined : `${layer} may not import ${targetLayer}.`;
 }
 
-/** @type {import('eslint').Rule.RuleModule} */
+/** @returns {string} the linted file, relative to the project, with slashes */
+const fileOf = (context) => path.relative(root, context.filename).replaceAll(path.sep, '/');
+
 const imports = {
   meta: {
     type: 'problem',
@@ -78,7 +80,7 @@ const imports = {
     schema: [],
   },
   create(context) {
-    const file = path.relative(root, context.filename).replaceAll(path.sep, '/');
+    const file = fileOf(context);
     const check = (node, source, typeOnly) => {
       if (typeof source?.value !== 'string') return;
       const problem = importProblem(file, source.value, typeOnly);
@@ -97,7 +99,6 @@ const imports = {
 /** @type {ReturnType<typeof importGraph> | undefined} read once for each run of lint */
 let graph;
 
-/** @type {import('eslint').Rule.RuleModule} */
 const cycles = {
   meta: {
     type: 'problem',
@@ -107,7 +108,7 @@ const cycles = {
   },
   create: (context) => ({
     Program(node) {
-      const file = withoutExtension(path.relative(root, context.filename).replaceAll(path.sep, '/'));
+      const file = withoutExtension(fileOf(context));
       if (layerOf(file) === undefined) return;
       graph ??= importGraph(root);
       for (const target of importsOf(file, context.sourceCode.text)) {
@@ -117,9 +118,6 @@ const cycles = {
     },
   }),
 };
-
-/** @type {import('eslint').ESLint.Plugin} */
-export const layersPlugin = { rules: { imports, cycles } };
 
 /** Globals that depend on time, computer or screen. */
 const impureGlobals = [
@@ -148,27 +146,39 @@ const impureGlobals = [
   'Worker',
 ];
 
-const purity = 'This layer is pure: equal input, equal output, on any machine.';
+/** Their results depend on the language of the computer. */
+const localeMethods = ['localeCompare', 'toLocaleString', 'toLocaleLowerCase', 'toLocaleUpperCase'];
 
-/** @type {import('eslint').Linter.RulesRecord} */
-export const pureRules = {
-  'no-restricted-globals': ['error', ...impureGlobals.map((name) => ({ name, message: purity }))],
-  'no-restricted-properties': [
-    'error',
-    { object: 'Math', property: 'random', message: purity },
-    { object: 'Date', property: 'now', message: purity },
-    // Their results depend on the language of the computer.
-    ...['localeCompare', 'toLocaleString', 'toLocaleLowerCase', 'toLocaleUpperCase'].map((property) => ({
-      property,
-      message: purity,
-    })),
-  ],
-  'no-restricted-syntax': [
-    'error',
-    { selector: 'NewExpression[callee.name="Date"][arguments.length=0]', message: purity },
-    { selector: 'CallExpression[callee.name="Date"]', message: purity },
-  ],
+const impureMethods = ['Math.random', 'Date.now'];
+
+const purity = {
+  meta: {
+    type: 'problem',
+    docs: { description: 'The pure layers use no clock, randomness, locale, Node.js or DOM' },
+    messages: { impure: 'This layer is pure: equal input, equal output, on any machine.' },
+    schema: [],
+  },
+  create(context) {
+    if (!pureLayers.includes(layerOf(fileOf(context)))) return {};
+    const report = (node) => context.report({ node, messageId: 'impure' });
+    const checkProperty = (owner, key) => {
+      const name = key.name ?? key.value;
+      if (localeMethods.includes(name) || impureMethods.includes(`${owner?.name}.${name}`)) report(key);
+    };
+    return {
+      Program() {
+        for (const scope of context.sourceCode.scopeManager.scopes) {
+          for (const { identifier, resolved } of scope.references) {
+            if (impureGlobals.includes(identifier.name) && !resolved?.defs.length) report(identifier);
+          }
+        }
+      },
+      MemberExpression: (node) => checkProperty(node.object, node.property),
+      'ObjectPattern > Property': (node) => checkProperty(node.parent.parent.init, node.key),
+      'NewExpression[callee.name="Date"][arguments.length=0]': report,
+      'CallExpression[callee.name="Date"]': report,
+    };
+  },
 };
 
-/** Patterns that match the files of the pure layers. */
-export const pureFiles = pureLayers.map((layer) => `${layer}/**`);
+export default { meta: { name: 'layers' }, rules: { imports, cycles, purity } };

@@ -1,4 +1,5 @@
-// ESLint rule: code decides by data, and never by reading or cutting a sentence that it shows to users. It needs types.
+// Lint rule: code decides by data, and never by reading or cutting a sentence that it shows to users.
+import { stringPropertyDeclarations } from './property-types.mjs';
 
 /** Properties that hold a sentence in every type of the project. */
 const sentenceNames = new Set(['message', 'headline', 'sentence', 'lead']);
@@ -24,17 +25,16 @@ const methodOf = ({ callee }) => (callee.type === 'MemberExpression' ? callee.pr
 const isNothing = (node) => node.name === 'undefined' || node.raw === 'null' || node.value === '';
 
 /** @returns {(node: object) => boolean} a test for expressions whose value is a sentence */
-function sentenceTest(sourceCode) {
-  const { program, getTypeAtLocation } = sourceCode.parserServices;
-  const checker = program.getTypeChecker();
+function sentenceTest(context) {
+  const { sourceCode } = context;
 
-  const isSentenceProperty = (owner, name) => {
+  const isSentenceProperty = (key, isComputed) => {
+    const name = isComputed ? key.value : key.name;
     if (name !== 'text' && !sentenceNames.has(name)) return false;
-    const type = checker.getApparentType(getTypeAtLocation(owner).getNonNullableType());
-    const property = type.getProperty(name);
-    if (!property || checker.getTypeOfSymbol(property).getNonNullableType() !== checker.getStringType()) return false;
-    return (property.declarations ?? []).some((one) =>
-      name === 'text' ? typesWithText.has(one.parent.name?.text) : !one.getSourceFile().isDeclarationFile,
+    return stringPropertyDeclarations(context, key).some((declaration) =>
+      name === 'text'
+        ? typesWithText.has(declaration.parent.name?.text)
+        : !declaration.getSourceFile().isDeclarationFile,
     );
   };
 
@@ -42,7 +42,7 @@ function sentenceTest(sourceCode) {
     const reference = sourceCode.getScope(node).references.find(({ identifier }) => identifier === node);
     const name = reference?.resolved?.defs[0]?.name;
     const holder = name?.parent.type === 'AssignmentPattern' ? name.parent.parent : name?.parent;
-    if (holder?.type === 'Property') return isSentenceProperty(holder.parent, holder.key.name);
+    if (holder?.type === 'Property') return isSentenceProperty(holder.key, holder.computed);
     return holder?.type === 'VariableDeclarator' && holder.parent.kind === 'const' && isSentence(holder.init);
   };
 
@@ -51,7 +51,7 @@ function sentenceTest(sourceCode) {
       case 'Identifier':
         return isSentenceVariable(node);
       case 'MemberExpression':
-        return isSentenceProperty(node.object, node.computed ? node.property.value : node.property.name);
+        return isSentenceProperty(node.property, node.computed);
       case 'ChainExpression':
         return isSentence(node.expression);
       case 'LogicalExpression':
@@ -67,7 +67,6 @@ function sentenceTest(sourceCode) {
   return isSentence;
 }
 
-/** @type {import('eslint').Rule.RuleModule} */
 const unread = {
   meta: {
     type: 'problem',
@@ -76,7 +75,7 @@ const unread = {
     schema: [],
   },
   create(context) {
-    const isSentence = sentenceTest(context.sourceCode);
+    const isSentence = sentenceTest(context);
     const check = (node, ...operands) => {
       if (operands.some(isSentence)) context.report({ node, messageId: 'read' });
     };
@@ -94,5 +93,4 @@ const unread = {
   },
 };
 
-/** @type {import('eslint').ESLint.Plugin} */
-export const sentencesPlugin = { rules: { unread } };
+export default { meta: { name: 'sentences' }, rules: { unread } };

@@ -1,6 +1,5 @@
-// ESLint rule: a display shows the status of an element, and never reads the state that the cluster has recorded.
+// Lint rule: a display shows the status of an element, and never reads the state that the cluster has recorded.
 
-/** @type {import('eslint').Rule.RuleModule} */
 const noRawState = {
   meta: {
     type: 'problem',
@@ -17,5 +16,4 @@ const noRawState = {
   },
 };
 
-/** @type {import('eslint').ESLint.Plugin} */
-export const statusPlugin = { rules: { 'no-raw-state': noRawState } };
+export default { meta: { name: 'status' }, rules: { 'no-raw-state': noRawState } };

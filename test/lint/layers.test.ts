@@ -1,8 +1,6 @@
-import { Linter } from 'eslint';
-import tseslint from 'typescript-eslint';
 import { describe, expect, it } from 'vitest';
 import { cycleThrough, importsOf } from '../../scripts/lib/import-graph.mjs';
-import { importProblem, pureRules, layersPlugin } from '../../scripts/lib/layers-rule.mjs';
+import { importProblem } from '../../scripts/lib/layers-rule.mjs';
 
 describe('the import table', () => {
   it.each([
@@ -55,22 +53,6 @@ describe('the import table', () => {
   ])('%s imports %s (type: %s)', (file, imported, typeOnly, problem) => {
     expect(importProblem(file, imported, typeOnly)).toBe(problem);
   });
-
-  it.each([
-    // code                                               reports
-    [`import { a } from '../model/a';`, 1],
-    [`import type { A } from '../model/a';`, 1],
-    [`export { a } from '../model/a';`, 1],
-    [`export * from '../model/a';`, 1],
-    [`export const a = () => import('../model/a');`, 1],
-    [`export type A = import('../model/a').A;`, 1],
-    [`import { a } from './a'; export { a };`, 0],
-    [`export const a = 'import ../model/a';`, 0],
-  ])('in src/language, %s is reported %d times', (code, reports) => {
-    expect(lint(code, { plugins: { layers: layersPlugin }, rules: { 'layers/imports': 'error' } })).toHaveLength(
-      reports,
-    );
-  });
 });
 
 describe('a cycle of imports', () => {
@@ -104,45 +86,4 @@ describe('a cycle of imports', () => {
   ])('in %s, %s imports %j', (file, code, imported) => {
     expect(importsOf(file, code)).toEqual(imported);
   });
-
-  it.each([
-    // code of src/language/tree.ts, reports
-    [`import type { Document } from './document';`, 1],
-    [`import type { Span } from './span';`, 0],
-  ])('%s is reported %d times', (code, reports) => {
-    expect(lint(code, { plugins: { layers: layersPlugin }, rules: { 'layers/cycles': 'error' } })).toHaveLength(
-      reports,
-    );
-  });
 });
-
-describe('a pure layer', () => {
-  it.each([
-    // code                                reports
-    ['export const a = Date.now();', 1],
-    ['export const a = new Date();', 1],
-    ['export const a = Date();', 1],
-    ['export const a = new Date(0);', 0],
-    ['export const a = Math.random();', 1],
-    ['export const a = Math.max(1, 2);', 0],
-    ['setTimeout(() => undefined, 1);', 1],
-    ['export const a = process.env;', 1],
-    ['console.log(1);', 1],
-    ['export const a = globalThis;', 1],
-    [`export const a = 'a'.localeCompare('b');`, 1],
-    ['export const a = (1).toLocaleString();', 1],
-    ['export const a = { window: 1 }.window;', 0],
-    ['export const a = (window: number) => window;', 0],
-  ])('%s is reported %d times', (code, reports) => {
-    expect(lint(code, { rules: pureRules })).toHaveLength(reports);
-  });
-});
-
-function lint(code: string, config: Linter.Config): Linter.LintMessage[] {
-  const linter = new Linter({ configType: 'flat' });
-  const typescript: Linter.Config = {
-    files: ['**/*.ts'],
-    languageOptions: { parser: tseslint.parser },
-  };
-  return linter.verify(code, [typescript, config], { filename: 'src/language/tree.ts' });
-}

@@ -1,8 +1,5 @@
-import { Linter } from 'eslint';
-import ts from 'typescript';
-import tseslint from 'typescript-eslint';
 import { expect, it } from 'vitest';
-import { sentencesPlugin } from '../../scripts/lib/sentences-rule.mjs';
+import { lint } from './lint';
 
 const declarations = `interface TraceEvent { text: string; code: string }
 interface TimedAction { text: string }
@@ -13,6 +10,7 @@ declare const result: { headline: string; sentence?: string; lead: 'own' | 'othe
 
 const cases: readonly (readonly [string, boolean])[] = [
   ["event.text.startsWith('a')", true],
+  ["'“größer” 🙂…' === event.text", true],
   ["action?.text.endsWith('a')", true],
   ["part.text.split(' ')", true],
   ['finding.message.includes(word.text)', true],
@@ -37,25 +35,10 @@ const cases: readonly (readonly [string, boolean])[] = [
   ["word.text.replace('a', event.text)", false],
 ];
 
-/** Returns the lines, from 1, in which the rule finds something. */
-function reportedLines(code: string): readonly number[] {
-  const file = `${import.meta.dirname.replaceAll('\\', '/')}/example.ts`;
-  const options = { strict: true, lib: ['lib.es2022.d.ts'], types: [] };
-  const host = ts.createCompilerHost(options, true);
-  host.readFile = (name) => (name === file ? code : ts.sys.readFile(name));
-  const config: Linter.Config = {
-    files: ['**/*.ts'],
-    languageOptions: {
-      parser: tseslint.parser,
-      parserOptions: { programs: [ts.createProgram([file], options, host)] },
-    },
-    plugins: { sentences: sentencesPlugin },
-    rules: { 'sentences/unread': 'error' },
-  };
-  return new Linter().verify(code, config, file).map(({ line }) => line);
-}
-
-const lines = reportedLines([...cases.map(([code]) => `{ ${code} }`), declarations].join('\n'));
+const example = [...cases.map(([code]) => `{ ${code} }`), declarations].join('\n');
+const lines = lint({ 'src/presentation/example.ts': example })
+  .filter(({ rule }) => rule === 'sentences(unread)')
+  .map(({ line }) => line);
 
 it.each(cases.map(([code, isReported], index) => ({ code, isReported, line: index + 1 })))(
   '$code reads a sentence: $isReported',

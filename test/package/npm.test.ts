@@ -35,7 +35,7 @@ function versionInstalledFrom(name: string, address: string): string {
 
 /** Packages that are not needed for the build. Without them, npm takes only seconds. */
 const tools =
-  /^@types\/|^@eslint\/|eslint|typescript|prettier|vitest|vsce|test|mocha|axe-core|fast-check|globals|modelcontextprotocol|zod/;
+  /^@types\/|oxlint|typescript|prettier|vitest|vsce|test|mocha|axe-core|fast-check|modelcontextprotocol|zod/;
 
 interface Dependencies {
   devDependencies: Record<string, string>;

@@ -47,8 +47,8 @@ describe.runIf(isLinuxX64)('the browser', () => {
   });
 
   it.each([
-    [[], 0, '1 passed, 0 failed, 1 skipped'],
-    [['--require-browser'], 1, '1 passed, 1 failed, 0 skipped'],
+    [[], 0, '2 passed, 0 failed, 1 skipped'],
+    [['--require-browser'], 1, '2 passed, 1 failed, 0 skipped'],
     [['--only', 'unit,smoke'], 1, '1 passed, 1 failed, 0 skipped'],
   ])('is missing: npm test %j runs the other suites, and exits with %i', (args, code, total) => {
     const { status, output } = new Project().run(['apt-get fails'], ['scripts/test.mjs', ...args]);

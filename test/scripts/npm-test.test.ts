@@ -1,6 +1,6 @@
 /** What `npm test` shows and logs, with a stand-in for the suite `unit`. */
 
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { isLinuxX64, Project, projectWith } from './project';
 
@@ -57,6 +57,19 @@ describe.runIf(isLinuxX64)('npm test', () => {
     });
     copyFileSync('scripts/test-unit.mjs', project.pathOf('scripts/test-unit.mjs'));
     expect(project.run([], ['scripts/test.mjs', ...args]).output).toContain(counts);
+  });
+
+  it.each([
+    // failing suite, arguments, suites that run
+    ['types', [], ['types']],
+    ['types', ['--all'], ['lint', 'types']],
+    ['lint', ['--all'], ['lint', 'types']],
+    ['lint', ['--only', 'unit,lint'], ['lint']],
+  ])('runs no test if %s fails, with %j', (failing, args, suites) => {
+    const project = new Project();
+    writeFileSync(project.pathOf(`scripts/${failing}.mjs`), `console.log('0 passed, 1 failed');`);
+    expect(project.run([], ['scripts/test.mjs', ...args], { CI: 'true' }).status).toBe(1);
+    expect(readdirSync(project.pathOf('out/logs/tests')).sort()).toEqual(suites.map((name) => `${name}.log`));
   });
 
   it.each([

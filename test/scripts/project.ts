@@ -44,7 +44,7 @@ export class Project {
     mkdirSync(this.pathOf('node_modules'));
     for (const name of ['package-lock.json', 'node_modules/.package-lock.json'])
       writeFileSync(this.pathOf(name), '{ "packages": {} }');
-    for (const name of ['test-unit', 'types'])
+    for (const name of ['test-unit', 'types', 'lint'])
       writeFileSync(this.pathOf(`scripts/${name}.mjs`), `console.log('1 passed, 0 failed');`);
   }
 

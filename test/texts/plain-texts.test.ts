@@ -1,11 +1,15 @@
 // @module-tag slow
 
 import { readFileSync } from 'node:fs';
-import ts from 'typescript';
-import { describe, expect, it } from 'vitest';
+import * as ts from 'typescript/ast';
+import { API } from 'typescript/sync';
+import { afterAll, describe, expect, it } from 'vitest';
 import { projectFiles } from '../support/project-files';
 
 const root = new URL('../../', import.meta.url);
+
+const compiler = new API();
+afterAll(() => compiler.close());
 
 /** Source files with texts that are displayed as Markdown. */
 const markdownWriters =
@@ -21,17 +25,17 @@ const isWords = (text: string): boolean => /:\d+: .*[a-z]{3}/is.test(text);
  * Returns the texts in a source file with their line numbers, without the `source` of rules, which is not displayed.
  */
 function textsOf(file: string): readonly string[] {
-  const source = ts.createSourceFile(file, readFileSync(new URL(file, root), 'utf8'), ts.ScriptTarget.Latest, true);
+  const source = compiler.createSourceFile(file, readFileSync(new URL(file, root), 'utf8')).sourceFile;
   const found: string[] = [];
   const visit = (node: ts.Node): void => {
     if (ts.isPropertyAssignment(node) && node.name.getText() === 'source') return;
     if (ts.isCallExpression(node) && /^(?:String\.raw|RegExp)$/.test(node.expression.getText())) return;
     if (ts.isTaggedTemplateExpression(node)) return;
-    if (ts.isStringLiteralLike(node) || ts.isTemplateHead(node) || ts.isTemplateMiddleOrTemplateTail(node)) {
+    if (ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node)) {
       const { line } = source.getLineAndCharacterOfPosition(node.getStart());
       found.push(`${file}:${line + 1}: ${node.text}`);
     }
-    ts.forEachChild(node, visit);
+    node.forEachChild(visit);
   };
   visit(source);
   return found;

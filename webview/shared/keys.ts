@@ -2,7 +2,7 @@
 
 /** Returns the letter of a key in lower case, whatever Caps Lock and the alphabet; undefined for other keys. */
 export function letterOfKey(event: KeyboardEvent): string | undefined {
-  // eslint-disable-next-line @typescript-eslint/no-deprecated -- `key` can be Cyrillic, and `code` swaps Y and Z on German keyboards.
+  // oxlint-disable-next-line typescript/no-deprecated -- `key` can be Cyrillic, and `code` swaps Y and Z on German keyboards.
   const character = String.fromCharCode(event.keyCode);
   return /[A-Z]/.test(character) ? character.toLowerCase() : undefined;
 }

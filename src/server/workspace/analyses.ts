@@ -42,7 +42,7 @@ function isSame(one: DesignFiles, other: DesignFiles): boolean {
     one.documents.length === other.documents.length &&
     one.documents.every((document, index) => document === other.documents[index]) &&
     one.findings.length === other.findings.length &&
-    // eslint-disable-next-line sentences/unread -- a message that has changed must be shown again
+    // oxlint-disable-next-line sentences/unread -- a message that has changed must be shown again
     one.findings.every(({ message }, index) => message === other.findings[index]?.message)
   );
 }

@@ -136,7 +136,7 @@ export function planFormChange(analysis: Analysis, target: FormTarget, change: F
   };
   if (change.type === 'fix') {
     const own = findingsAbout(findingsFor(analysis, target), subjects.flat()).filter(
-      // eslint-disable-next-line sentences/unread -- the form names a finding by the message that it shows
+      // oxlint-disable-next-line sentences/unread -- the form names a finding by the message that it shows
       ({ message }) => message === change.message,
     );
     return done(own.flatMap(applicableFixes).find(({ title }) => title === change.title) ?? outdated);

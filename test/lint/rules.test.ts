@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest';
+import { lint } from './lint';
+
+type Case = readonly [folder: string, code: string, reports: number];
+
+const cases: Readonly<Record<string, readonly Case[]>> = {
+  'layers(imports)': [
+    ['src/language', `import { a } from '../model/a';`, 1],
+    ['src/language', `import type { A } from '../model/a';`, 1],
+    ['src/language', `export { a } from '../model/a';`, 1],
+    ['src/language', `export * from '../model/a';`, 1],
+    ['src/language', `export const a = () => import('../model/a');`, 1],
+    ['src/language', `export type A = import('../model/a').A;`, 1],
+    ['src/language', `import { a } from './a'; export { a };`, 0],
+    ['src/language', `export const a = 'import ../model/a';`, 0],
+  ],
+  'eslint(no-restricted-imports)': [
+    ['src/server/jobs', `import { a } from '../features/a';`, 1],
+    ['src/server/jobs', `export * from '../features/a';`, 1],
+    ['src/server/jobs', `export const a = () => import('../features/a');`, 1],
+    ['src/server/lsp', `import { a } from '../features/a';`, 0],
+  ],
+  'layers(purity)': [
+    ['src/language', 'export const a = Date.now();', 1],
+    ['src/language', 'export const a = new Date();', 1],
+    ['src/language', 'export const a = Date();', 1],
+    ['src/language', 'export const a = new Date(0);', 0],
+    ['src/language', 'export const a = Math.random();', 1],
+    ['src/language', 'export const a = Math.max(1, 2);', 0],
+    ['src/language', 'setTimeout(() => undefined, 1);', 1],
+    ['src/language', 'export const a = process.env;', 1],
+    ['src/language', 'console.log(1);', 1],
+    ['src/language', 'export const a = globalThis;', 1],
+    ['src/language', `export const a = 'a'.localeCompare('b');`, 1],
+    ['src/language', 'export const a = (1).toLocaleString();', 1],
+    ['src/language', 'export const a = { window: 1 }.window;', 0],
+    ['src/language', 'export const a = (window: number) => window;', 0],
+    ['src/simulation', 'const { random } = Math;', 1],
+    ['src/presentation', 'new Intl.Collator();', 1],
+    ['src/cli', 'export const a = Date.now();', 0],
+  ],
+  'status(no-raw-state)': [
+    ['src/diagram/views', "state.get('group', name, 'state')", 1],
+    ['src/presentation/timeline', "source.state?.get(kind, name, 'status')", 1],
+    ['src/presentation/side-bar', "import { observedState as read } from './observed'", 1],
+    ['src/diagram/views', "state.get('group', name, 'owner')", 0],
+    ['src/diagram/views', 'statuses.of(role).state', 0],
+    ['src/run', "state.get('group', name, 'state')", 0],
+  ],
+  'clarity(separate-declarations)': [
+    ['src', 'const [a, b] = [1, 2];', 1],
+    ['src', 'let [a, b] = [1, 2] as const;', 1],
+    ['src', 'const [a, b] = pair;', 0],
+    ['src', 'const [first] = [...names];', 0],
+    ['src', '[a, b] = [b, a];', 0],
+    ['src', 'for (const [a, b] of [[1, 2]]) {}', 0],
+  ],
+  'clarity(descriptive-names)': [
+    ['src', 'roles.map((one) => one.name);', 1],
+    ['src', 'const { one } = words;', 1],
+    ['src', 'const words = { one: 1 };', 0],
+  ],
+  'typescript(no-floating-promises)': [
+    ['webview', 'Promise.resolve();', 1],
+    ['webview', 'void Promise.resolve();', 0],
+  ],
+};
+
+const planted = Object.entries(cases)
+  .flatMap(([rule, rows]) => rows.map(([folder, code, count]) => ({ rule, folder, code, count })))
+  .map((row, index) => ({ ...row, file: `${row.folder}/case-${index}.ts` }));
+
+const reports = lint({
+  ...Object.fromEntries(planted.map(({ file, code }) => [file, code])),
+  'src/util/first.ts': `import type { Second } from './second';`,
+  'src/util/second.ts': `import { first } from './first';`,
+  'src/util/third.ts': `import { first } from './first';`,
+});
+
+describe('lint', () => {
+  it.each(planted)('$rule reports $code in $folder $count times', ({ rule, file, count }) => {
+    expect(reports.filter((report) => report.rule === rule && report.file === file)).toHaveLength(count);
+  });
+
+  it('reports each file in a cycle of imports', () => {
+    const files = reports.filter(({ rule }) => rule === 'layers(cycles)').map(({ file }) => file);
+    expect(files.sort()).toEqual(['src/util/first.ts', 'src/util/second.ts']);
+  });
+});
