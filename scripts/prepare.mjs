@@ -9,6 +9,7 @@ import { runMain } from './lib/run.mjs';
 const {
   npm_config_global: isGlobal,
   npm_config_global_prefix: prefix = '',
+  npm_config_ignore_scripts: ignoresScripts,
   _PACOTE_NO_PREPARE_: isFirst,
 } = process.env;
 
@@ -26,6 +27,8 @@ function replaceLinkToClone() {
 await runMain(() => {
   // In a clone, npm runs this script twice: the first time only to install the packages for the build.
   if (isFirst) return;
+  // npm 10 runs this script even for `npm pack --ignore-scripts`.
+  if (ignoresScripts === 'true') return;
   installProject();
   buildProject();
   if (isGlobal && path.basename(root).startsWith('git-clone')) replaceLinkToClone();

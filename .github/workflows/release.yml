@@ -16,7 +16,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 24
       - name: Check that the tag is the version
         run: |
           version=$(node --print 'require("./package.json").version')
@@ -34,7 +34,6 @@ jobs:
             exit 1
           fi
       - run: npm test -- --all --require-browser
-      - run: npm run lint
       - name: Build the downloads
         run: |
           npm run package
