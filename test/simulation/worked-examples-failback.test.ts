@@ -196,6 +196,24 @@ const examples: readonly Example[] = [
       'expect S online on HV-01',
     ],
   },
+  {
+    says: 'a virtual machine on a file share goes back when its preferred node reaches the share again',
+    design: String.raw`cluster PROD { version = "2012R2"  quorum { witness = "\\FS\witness" } }
+node A { memory = 64GB }
+node B { memory = 64GB }
+storage NAS { kind = smb }
+disk VMs { storage = NAS  size = 2TB  volume "\\NAS\VMs" }
+group SQL {
+  owner = A  preferred_owners = [A, B]  auto_failback = true
+  virtual_machine SQL { memory = 16GB  vhd "\\NAS\VMs\SQL.vhdx" }
+}`,
+    lines: [
+      'at 0s disconnect node A from storage NAS',
+      'expect SQL online on B at 59m',
+      'at 1h connect node A to storage NAS',
+      'expect SQL online on A within 10m',
+    ],
+  },
 ];
 
 describe('worked examples of failback', () => {

@@ -30,3 +30,17 @@ it('a virtual machine is interrupted until its workloads serve, in the plan and 
   expect(scenario).toContain('expect outage of workload Sales below');
   expect((await run(['test', '-'], design + scenario)).status).toBe(0);
 });
+
+it('a role that does not come back misses any RTO', () => {
+  const cluster =
+    clusterOf(`cluster PROD { version = "2022"  cluster_enforced_anti_affinity = true  quorum { witness = "cloud" } }
+tier Top { rto = 4h }
+node H1 { memory = 64GB }
+node H2 { memory = 64GB }
+defaults { group { anti_affinity_class_names = ["A"]  tier = Top } }
+group V1 { owner = H1  virtual_machine V1 { memory = 8GB } }
+group V2 { owner = H1  virtual_machine V2 { memory = 16GB } }
+group V3 { owner = H2  virtual_machine V3 { memory = 12GB } }`);
+  const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));
+  expect(plan.missedRtos).toMatchObject([{ name: 'V1', ms: Infinity }]);
+});

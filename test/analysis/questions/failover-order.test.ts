@@ -39,3 +39,18 @@ it.each([
     'Does V00 fail over before the smaller VMs? If not, V00 would stay down after the loss of N0.',
   ]);
 });
+
+it('asks if memory is only short after the loss of the largest node', () => {
+  const cluster = clusterOf(`cluster PROD { version = "2022"  quorum { witness = "cloud" } }
+defaults { node { memory = 136GB  memory_reserve = 8GB } }
+node A { memory = 512GB  memory_reserve = 41GB }
+node B
+node D
+group Web { owner = A  virtual_machine Web { memory = 16GB } }
+group SQL { owner = A  virtual_machine SQL { memory = 48GB } }
+group Mail { owner = B  virtual_machine Mail { memory = 48GB } }
+group Print { owner = B  virtual_machine Print { memory = 24GB } }
+group Files { owner = D  virtual_machine Files { memory = 48GB } }
+group ERP { owner = D  virtual_machine ERP { memory = 48GB } }`);
+  expect(answersOf(cluster)).toMatchObject({ survives: true, ofSurvival: [{ attribute: 'priority' }] });
+});
