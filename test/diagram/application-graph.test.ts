@@ -1,9 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs';
-import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { toSvgText } from '../../src/diagram/paint/tree';
 import { crossingsIn } from '../presentation/impact/graphs';
 import { clusterOf } from '../support/design';
+import { readFixture } from '../support/fixtures';
 import { clusterWith } from './designs';
 import { contentOf, diagramAfter, diagramOf } from './draw';
 import { arrowsIn } from './drawn-needs';
@@ -12,10 +11,6 @@ import { shop } from './shop';
 import { twelveApplications } from './twelve-applications';
 
 const view = 'dependencies';
-
-const folder = path.resolve(import.meta.dirname, '../../../shared/trials/editor');
-const hasDesigns = existsSync(folder);
-if (!hasDesigns) process.stderr.write(`${folder} is missing, so its graphs of applications are not measured.\n`);
 
 async function expectOneGraph(text: string, lines: number): Promise<void> {
   const diagram = await diagramOf(text, { view, width: 540 });
@@ -36,11 +31,11 @@ async function expectOneGraph(text: string, lines: number): Promise<void> {
 }
 
 describe('the graph of applications', () => {
-  it.runIf(hasDesigns).each([
+  it.each([
     ['clinic', 5],
     ['plant', 4],
   ])('of %s has each once, with %i lines, in 540 px and without a crossing', (name, lines) =>
-    expectOneGraph(readFileSync(path.join(folder, `${name}.hacluster`), 'utf8'), lines),
+    expectOneGraph(readFixture(`applications/${name}.hacluster`), lines),
   );
 
   it('has twelve with long names in the same way', () => expectOneGraph(twelveApplications, 11));

@@ -1,29 +1,17 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import path from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
+import { realisticDesign, variants } from '../../bench/realistic-design';
 import { checkDesign } from '../../src/checks/check';
-import { createDocument } from '../../src/language/document';
-import { readDesign } from '../../src/model/design';
+import { designOf } from '../support/design';
+import { fixturesIn, readFixture } from '../support/fixtures';
 
-const generator = path.resolve(import.meta.dirname, '../../../shared/tools/generate-design.mjs');
-
-/** Correct designs with the features of large clusters. They must have no errors. */
-const variants: readonly (readonly string[])[] = [
-  ['--nodes', '8', '--vms', '100', '--storage', 'csv'],
-  ['--nodes', '8', '--vms', '100', '--storage', 'lun'],
-  ['--nodes', '8', '--vms', '100', '--storage', 'lun', '--vms-per-disk', '4'],
-  ['--nodes', '4', '--vms', '20', '--version', '2008'],
-  ['--nodes', '4', '--vms', '40', '--version', '2008R2', '--storage', 'csv'],
+/** Correct designs with the features of large clusters. */
+const designs = [
+  ...fixturesIn('generated').map((name) => ({ name, text: readFixture(name) })),
+  ...variants.map((name) => ({ name, text: realisticDesign(name, 8, 100) })),
 ];
 
-const isThere = existsSync(generator);
-
-describe.skipIf(!isThere)(isThere ? 'generated designs' : 'generated designs: skipped, there is no ../shared', () => {
-  it.each(variants.map((options) => [options.join(' '), options] as const))('%s: no error', (_, options) => {
-    const text = execFileSync(process.execPath, [generator, ...options], { encoding: 'utf8' });
-    const design = readDesign([createDocument('generated.hacluster', text)]);
-    expect(design.cluster.groups.all.length).toBeGreaterThan(0);
-    expect(checkDesign(design).filter(({ severity }) => severity === 'error')).toEqual([]);
-  });
+it.each(designs)('the design $name has no error', ({ text }) => {
+  const design = designOf(text);
+  expect(design.cluster.groups.all.length).toBeGreaterThan(0);
+  expect(checkDesign(design).filter(({ severity }) => severity === 'error')).toEqual([]);
 });

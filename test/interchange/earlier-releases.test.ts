@@ -1,5 +1,3 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { SavedTrace } from '../../src/interchange/hatrace/format';
 import { parseSavedTrace } from '../../src/interchange/hatrace/read';
@@ -8,6 +6,7 @@ import { savedTrace } from '../../src/interchange/hatrace/write';
 import { describeResult } from '../../src/presentation/result/headline';
 import type { Run } from '../../src/run/trace';
 import { clusterOf } from '../support/design';
+import { fixturesIn, readFixture } from '../support/fixtures';
 import { reasonsIn, runOf } from '../support/result';
 
 const design = `cluster C { version = "2022"  quorum { witness = "account" } }
@@ -57,13 +56,9 @@ describe('a simulation that an earlier release has saved', () => {
   });
 });
 
-const released = path.resolve(import.meta.dirname, '../../../shared/released');
-
-describe.skipIf(!existsSync(released))('the saved simulation of a release (skipped without ../shared)', () => {
-  const releases = existsSync(released) ? readdirSync(released).filter((name) => /^\d/.test(name)) : [];
-
-  it.each(releases)('%s opens with a result', (release) => {
-    const read = (name: string): string => readFileSync(path.join(released, release, 'files', name), 'utf8');
+describe('the saved simulation of a release', () => {
+  it.each(fixturesIn('releases'))('%s opens with a result', (release) => {
+    const read = (name: string): string => readFixture(`${release}/${name}`);
     const parsed = parseSavedTrace(read('saved.hatrace'));
     if ('problem' in parsed) throw new Error(parsed.problem);
     const cluster = clusterOf(read(parsed.trace.design.files[0]?.name ?? ''));

@@ -1,11 +1,13 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import rulePages from '../../src/checks/rule-pages.json';
 import type { Edit } from '../../src/language/declaration';
 import type { Document } from '../../src/language/document';
 import { format, formatEdits } from '../../src/language/format/format';
 import { documentOf } from '../support/design';
+import { projectFiles } from '../support/project-files';
 
 /** Returns a syntax tree without positions and with all units in the same case. */
 function bare(node: unknown): unknown {
@@ -163,17 +165,13 @@ describe('formatting any file keeps its meaning, comments and incorrect declarat
   });
 });
 
-const acceptance = join(import.meta.dirname, '../../../shared/acceptance/cases');
+describe('formatting keeps the meaning', () => {
+  it.each(projectFiles().filter((file) => file.endsWith('.hacluster')))('of %s', (file) => {
+    holdsFor(readFileSync(join(import.meta.dirname, '../..', file), 'utf8'));
+  });
 
-describe.skipIf(!existsSync(acceptance))(
-  'formatting keeps the meaning of the acceptance designs (skipped without them)',
-  () => {
-    const designs = existsSync(acceptance)
-      ? readdirSync(acceptance, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.hacluster'))
-      : [];
-
-    it.each(designs)('%s', (file) => {
-      holdsFor(readFileSync(join(acceptance, file), 'utf8'));
-    });
-  },
-);
+  it.each(rulePages)('of the mistake that $code finds', ({ example }) => {
+    const lines = example.split('\n').filter((line) => !line.startsWith('+'));
+    holdsFor(lines.map((line) => line.slice(1)).join('\n'));
+  });
+});

@@ -1,5 +1,5 @@
-/** Holds every kind of script against Microsoft's cmdlet reference for each release, with a tool that is not part of the project. */
-import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
+/** Holds every kind of script against Microsoft's cmdlet reference for each release. */
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -22,11 +22,8 @@ import {
   witnessIn,
 } from '../presentation/recovery/designs';
 import { clusterOf, designOf } from '../support/design';
-import { collector, isInstalled, runScript, writeFiles } from './powershell';
-
-const tool = path.resolve(import.meta.dirname, '../../../shared/tools/cmdlets/Test-Cmdlets.ps1');
-const hasTool = existsSync(tool);
-if (!hasTool) process.stderr.write(`${tool} is missing, so the scripts are not held against the cmdlet reference.\n`);
+import { checkCmdlets, hasReference } from './cmdlet-reference';
+import { collector, isInstalled, writeFiles } from './powershell';
 
 /** A design in which every attribute has its first or its second value. */
 function everything(version: Version, index: 0 | 1): string {
@@ -111,12 +108,12 @@ afterAll(() => {
   removeTree(folder);
 });
 
-describe.runIf(isInstalled && hasTool)('the scripts', () => {
+describe.runIf(isInstalled && hasReference)('the scripts', () => {
   it('only use cmdlets, parameters and properties that their release has', () => {
     // The reference begins with 2012.
     for (const version of versions.filter((one) => isAtLeast(one, '2012')))
       writeFiles(path.join(folder, version), scriptsFor(version));
-    const { stdout, stderr } = runScript(tool, folder);
+    const { stdout, stderr } = checkCmdlets(folder);
     const lines = (stdout + stderr).trim().split(/\r?\n/);
     expect(lines.pop()).toMatch(/^\d{4,} passed, /);
     // sqlcmd is a program, not a cmdlet. The table of the tool lacks Get-PhysicalDisk, which the reference has.

@@ -1,6 +1,6 @@
 /** Runs maintenance checklists on a cluster in memory. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
@@ -14,6 +14,7 @@ import { describeObstacles } from '../../src/presentation/maintenance/sentences'
 import { runToEnd } from '../../src/util/slices';
 import { smallDesign, splitMemory } from '../analysis/small-design';
 import { clusterOf } from '../support/design';
+import { checkCmdlets, hasReference } from './cmdlet-reference';
 import { isInstalled, powershell, readText, runScript, writeFiles } from './powershell';
 
 /** How the cluster and its administrator differ from the design. `maintenance.psm1` reads it. */
@@ -173,12 +174,10 @@ describe.runIf(isInstalled)('a maintenance checklist', () => {
     });
   });
 
-  // The tool is not part of the project; cmdlets.test.ts says so where it is missing.
-  const tool = path.resolve(import.meta.dirname, '../../../shared/tools/cmdlets/Test-Cmdlets.ps1');
-  it.runIf(existsSync(tool))(
+  it.runIf(hasReference)(
     'fits the cmdlet reference',
     () => {
-      expect(runScript(tool, folder).stdout).toMatch(/^\d{2,} passed, 0 failed\s*$/);
+      expect(checkCmdlets(folder).stdout).toMatch(/^\d{2,} passed, 0 failed\s*$/);
     },
     300_000,
   );

@@ -1,7 +1,5 @@
 // @module-tag slow
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import path from 'node:path';
 import { expect, it } from 'vitest';
 import type { Design } from '../../../src/model/design';
 import type { QuestionAnswer } from '../../../src/protocol/pages';
@@ -9,11 +7,8 @@ import type { QuestionView } from '../../../src/protocol/questions';
 import { answerEdits } from '../../../src/server/features/questions';
 import { unique } from '../../../src/util/arrays';
 import { designOf, editedDesign } from '../../support/design';
+import { fixturesIn, readFixture } from '../../support/fixtures';
 import { answersOf, capacityOf, maintenanceOf, confirmingAnswer } from '../../support/questions';
-
-const folder = path.resolve(import.meta.dirname, '../../../../shared/trials/sceptic/ordinary');
-const hasDesigns = existsSync(folder);
-if (!hasDesigns) process.stderr.write(`${folder} is missing, so the questions of ordinary designs are not counted.\n`);
 
 function questionsOf({ cluster }: Design): readonly QuestionView[] {
   const { ofSurvival, ofTargets } = answersOf(cluster);
@@ -29,9 +24,9 @@ function likelyAnswer({ cluster }: Design, { form }: QuestionView): Pick<Questio
   return texts.length > 0 ? { action: 'selectComputers', texts } : { action: 'domainElsewhere', texts: form.sites };
 }
 
-it.runIf(hasDesigns)('an ordinary design has at most three questions, and one round of answers ends them', () => {
-  for (const file of readdirSync(folder)) {
-    let design = designOf(readFileSync(path.join(folder, file), 'utf8'));
+it('an ordinary design has at most three questions, and one round of answers ends them', () => {
+  for (const file of fixturesIn('ordinary')) {
+    let design = designOf(readFixture(file));
     const questions = questionsOf(design);
     expect.soft(questions.length, file).toBeLessThanOrEqual(3);
     for (const question of questions) {

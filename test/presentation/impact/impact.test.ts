@@ -1,8 +1,7 @@
-import { existsSync, readFileSync } from 'node:fs';
-import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { run } from '../../cli/run';
 import { clusterOf } from '../../support/design';
+import { readFixture } from '../../support/fixtures';
 import { crossingsIn, detailsWidth, impactAfter, pictureOf } from './graphs';
 
 function design(rest: string, settings = 'quorum { witness = Q }'): string {
@@ -126,14 +125,10 @@ describe('graph --view impact', () => {
   });
 });
 
-const folder = path.resolve(import.meta.dirname, '../../../../shared/trials/editor');
-const hasDesigns = existsSync(folder);
-if (!hasDesigns) process.stderr.write(`${folder} is missing, so its impact graphs are not measured.\n`);
-
-it.runIf(hasDesigns).each(['plant', 'fci', 'inner'])(
+it.each(['plant', 'fci', 'inner'])(
   'each node and disk of %s fits the panel, with at most one crossing',
   async (file) => {
-    const cluster = clusterOf(readFileSync(path.join(folder, `${file}.hacluster`), 'utf8'));
+    const cluster = clusterOf(readFixture(`applications/${file}.hacluster`));
     for (const { kind, name } of [...cluster.nodes.all, ...cluster.disks.all]) {
       const picture = await pictureOf(cluster, impactAfter(cluster, atOnce(`${kind} ${name}`)).graph);
       expect(picture?.width, name).toBe(name === 'Quorum' ? undefined : detailsWidth);
