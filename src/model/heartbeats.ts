@@ -76,19 +76,26 @@ function thresholdOf(cluster: Cluster, name: 'same_subnet_threshold' | 'cross_su
 }
 
 /**
- * Returns the heartbeat settings between two nodes: from 2016 on the cross-site settings if their sites differ;
+ * Returns which heartbeat settings apply between two nodes: from 2016 on the cross-site settings if their sites differ;
  * otherwise the same-subnet settings if they share a cluster network, else the cross-subnet settings.
  */
+export function heartbeatScope(cluster: Cluster, left: ClusterNode, right: ClusterNode) {
+  if (isAtLeast(cluster.version, firstWithSiteHeartbeats) && areInDifferentSites(cluster, left, right))
+    return 'cross_site';
+  return sharesSubnet(cluster, left, right) ? 'same_subnet' : 'cross_subnet';
+}
+
 export function heartbeatBetween(cluster: Cluster, left: ClusterNode, right: ClusterNode): Heartbeat {
+  const scope = heartbeatScope(cluster, left, right);
   const values = cluster.settings?.values;
   const defaults = clusterBlocks.cluster.attributes;
-  if (isAtLeast(cluster.version, firstWithSiteHeartbeats) && areInDifferentSites(cluster, left, right)) {
+  if (scope === 'cross_site') {
     return {
       delay: values?.cross_site_delay ?? defaults.cross_site_delay.default,
       threshold: values?.cross_site_threshold ?? defaults.cross_site_threshold.default,
     };
   }
-  if (sharesSubnet(cluster, left, right)) {
+  if (scope === 'same_subnet') {
     return {
       delay: values?.same_subnet_delay ?? defaults.same_subnet_delay.default,
       threshold: thresholdOf(cluster, 'same_subnet_threshold'),

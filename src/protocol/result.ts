@@ -14,16 +14,31 @@ export interface ResultNote {
   readonly text: string;
 }
 
-/** The start times in the figure of a headline that the design does not state, and where to state them. */
-export interface GuessView {
+/** A setting that decides a part of a downtime, and where it is or would be stated. */
+export interface DowntimeSetting {
   readonly text: string;
-  readonly settings: readonly { readonly attribute: string; readonly place: ExpectationRow['place'] }[];
+  readonly place: ExpectationRow['place'];
+}
+
+/** Where the time in a headline goes. `at`, `start` and `share` are fractions of the width of the chart. */
+export interface DowntimeView {
+  /** Can be empty. */
+  readonly lead: string;
+  readonly rto?: { readonly text: string; readonly at: number } | undefined;
+  readonly parts: readonly {
+    readonly title: string;
+    readonly time: string;
+    readonly start: number;
+    readonly share: number;
+    readonly isLongest: boolean;
+    readonly settings: readonly DowntimeSetting[];
+  }[];
 }
 
 /** What the panel shows below the last phase, which has the headline. */
 export interface ResultView {
   readonly run: string;
-  readonly guess?: GuessView | undefined;
+  readonly downtime?: DowntimeView | undefined;
   readonly notes: readonly ResultNote[];
   /** The lines of the design that keep services down. */
   readonly links?: readonly { readonly label: string; readonly uri: string; readonly line: number }[];

@@ -189,6 +189,11 @@ const none: readonly Outage[] = [];
 
 const outagesByKey = memoize((outages: readonly Outage[]) => groupBy(outages, ({ subject }) => subjectKey(subject)));
 
+/** Returns the outages that the run lists for the member itself, with their reasons. */
+export function listedOutagesOf({ outages }: RunOutages, member: Member): readonly Outage[] {
+  return outagesByKey(outages).get(subjectKey(subjectOfMember(member))) ?? none;
+}
+
 /** `record` is only needed while the outages of applications are not listed yet. */
 function createFinder(cluster: Cluster, run: RunOutages, record?: RunRecord): OutagesOfMember {
   const listed = run.outages;

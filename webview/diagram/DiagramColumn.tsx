@@ -16,17 +16,20 @@ export interface ColumnParts {
 
 interface DiagramColumnProps extends ColumnParts {
   readonly stepper?: ComponentChildren;
+  /** What comes before the diagram, and scrolls with it. */
+  readonly summary?: ComponentChildren;
   /** What follows the diagram. */
   readonly children: ComponentChildren;
 }
 
 export function DiagramColumn(props: DiagramColumnProps): VNode {
-  const { width, drawingWidth, head, drawing, details, hasDrawer, stepper, children } = props;
+  const { width, drawingWidth, head, drawing, details, hasDrawer, stepper, summary, children } = props;
   return (
     <main class="diagram-column" style={{ '--column-width': `${width}px` }}>
       <div>{head}</div>
       <div class={drawingWidth > width ? 'scroller sideways' : 'scroller'}>
         <div class="content" style={{ width: `${Math.max(width, drawingWidth)}px` }}>
+          {summary}
           {drawing}
           <div class="below-diagram" tabIndex={-1}>
             {!hasDrawer && details}

@@ -107,6 +107,8 @@ function useScrolling({ diagram, scale, scrolling, selected, step }: DrawingProp
       if (element !== undefined && element !== before?.diagram.selected)
         return scrolling.isKept(selected) ? undefined : [{ element }];
       if (step === before?.step) return undefined;
+      // The summary of a result stays on the screen.
+      if (document.querySelector('.result-summary > *')) return [];
       // A step that is chosen in the events or the time line leaves these on the screen.
       return document.activeElement?.closest('.below-diagram') ? [] : changedShapes(diagram, before?.diagram);
     };

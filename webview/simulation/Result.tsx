@@ -1,81 +1,124 @@
-/** The end of a simulation, below its headline and outages: the expectations, and changes that would have helped. */
+/** The end of a simulation, around its diagram: where the time goes, changes that would have helped, and the expectations. */
 
 import type { ComponentChildren, VNode } from 'preact';
-import { useEffect } from 'preact/hooks';
-import type { RemedyList, RemedyView } from '../../src/protocol/remedies';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import type { RemedyView } from '../../src/protocol/remedies';
 import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
 import { RemedyRows } from '../shared/Remedies';
 import { Button, LinkButton } from '../shared/controls';
 import { StateGlyph } from '../shared/drawing';
 import { Icon } from '../shared/icons';
+import { Downtime } from './Downtime';
 import { Assumptions, CandidateList, Disclosure, Expectations } from './parts';
 import { SaveRunbook } from './Recovery';
 
 interface ChangesProps {
   readonly remedies: readonly RemedyView[];
-  /** Whether to list the missing facts, or the other changes. */
-  readonly areFacts: boolean;
+  /** Those of them to list. */
+  readonly shown: readonly RemedyView[];
   readonly send: SendFromPanel;
 }
 
-function Changes({ remedies, areFacts, send }: ChangesProps): VNode {
+function Changes({ remedies, shown, send }: ChangesProps): VNode {
   return (
     <RemedyRows
-      remedies={remedies.filter(({ isFact = false }) => isFact === areFacts)}
+      remedies={shown}
       onShow={(remedy) => send({ type: 'showRemedy', remedy: remedies.indexOf(remedy), title: remedy.title })}
       onApply={(remedy) => send({ type: 'applyRemedy', remedy: remedies.indexOf(remedy) })}
     />
   );
 }
 
-function MissingFacts({ remedies, send }: Omit<ChangesProps, 'areFacts'>): VNode | null {
-  if (!remedies.some(({ isFact }) => isFact)) return null;
+function MissingFacts({ remedies, send }: Omit<ChangesProps, 'shown'>): VNode | null {
+  const facts = remedies.filter(({ isFact }) => isFact);
+  if (facts.length === 0) return null;
   return (
     <section class="remedies">
       <h2>
         Complete the design <span>add what is true of your cluster</span>
       </h2>
-      <Changes remedies={remedies} areFacts send={send} />
+      <Changes remedies={remedies} shown={facts} send={send} />
     </section>
   );
 }
 
-interface RemediesProps {
-  /** undefined while they are simulated. */
-  readonly list: RemedyList | undefined;
-  readonly isDown: boolean;
-  /** The steps of a recovery, or the repairs, are shown or still searched. */
-  readonly hasAdvice: boolean;
-  readonly send: SendFromPanel;
-}
-
-function Remedies({ list, isDown, hasAdvice, send }: RemediesProps): VNode | null {
-  const { remedies, note } = list ?? {};
-  const isEmpty = remedies?.every(({ isFact }) => isFact) === true;
-  if ((!isDown || hasAdvice) && isEmpty) return null;
-  return (
-    <section class="remedies" aria-busy={remedies === undefined}>
-      <h2>
-        {isDown ? 'What would help ' : 'What would shorten it '}
-        {!remedies && <span>trying changes…</span>}
-      </h2>
-      {isEmpty && <p class="quiet">{note}</p>}
-      <Changes remedies={remedies ?? []} areFacts={false} send={send} />
-    </section>
-  );
-}
-
-interface ResultProps {
+interface RunProps {
   readonly run: RunState;
   readonly send: SendFromPanel;
+}
+
+function staysDown({ view }: RunState): boolean {
+  return view?.phases.at(-1)?.state === 'failed';
+}
+
+function hasAnyOutage(run: RunState): boolean {
+  return staysDown(run) || run.view?.rows.some(({ outage }) => !['', 'none', 'not tested'].includes(outage)) === true;
+}
+
+function BestRemedy({ run, send }: RunProps): VNode | null {
+  const { remedies, note } = run.remedies ?? {};
+  const { recovery } = run;
+  const best = remedies?.find(({ isFact }) => !isFact);
+  const hasAdvice = recovery !== null && (recovery?.plan !== null || recovery.repairs !== '');
+  if (remedies && !best && (!staysDown(run) || hasAdvice)) return null;
+  return (
+    <section
+      class="remedies best"
+      aria-label={staysDown(run) ? 'What would help' : 'What would shorten it'}
+      aria-busy={!remedies}
+    >
+      {remedies && best ? (
+        <Changes remedies={remedies} shown={[best]} send={send} />
+      ) : (
+        <p class="quiet">{remedies ? note : 'Trying changes…'}</p>
+      )}
+    </section>
+  );
+}
+
+function OtherRemedies({ run, send }: RunProps): VNode | null {
+  const { remedies = [] } = run.remedies ?? {};
+  const others = remedies.filter(({ isFact }) => !isFact).slice(1);
+  if (others.length === 0) return null;
+  return (
+    <section class="remedies">
+      <h2>{staysDown(run) ? 'What else would help' : 'What else would shorten it'}</h2>
+      <Changes remedies={remedies} shown={others} send={send} />
+    </section>
+  );
+}
+
+/** What comes before the diagram: the settings behind the outage, and the best change. */
+export function ResultSummary({ run, send }: RunProps): VNode {
+  const { downtime, links = [] } = run.result ?? {};
+  const root = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    // A step that is chosen in the events or the time line leaves these on the screen.
+    if (!document.activeElement?.closest('.below-diagram')) root.current?.closest('.scroller')?.scrollTo({ top: 0 });
+  }, [run.currentStep.run]);
+  return (
+    <div class="result-summary" ref={root}>
+      {downtime && <Downtime {...downtime} send={send} />}
+      {links.map(({ label, uri, line }) => (
+        <p key={label}>
+          <LinkButton onClick={() => send({ type: 'place', uri, line })}>{`Go to ${label}`}</LinkButton>
+        </p>
+      ))}
+      {hasAnyOutage(run) && <BestRemedy run={run} send={send} />}
+    </div>
+  );
+}
+
+interface ResultProps extends RunProps {
   /** A further action. */
   readonly more: ComponentChildren;
 }
 
-export function Result({ run: { currentStep, view, result, remedies, recovery }, send, more }: ResultProps): VNode {
-  const isDown = view?.phases.at(-1)?.state === 'failed';
-  const hasOutages = isDown || view?.rows.some(({ outage }) => !['', 'none', 'not tested'].includes(outage)) === true;
+export function Result({ run, send, more }: ResultProps): VNode {
+  const { currentStep, result, remedies, recovery } = run;
+  const isDown = staysDown(run);
+  const hasOutages = hasAnyOutage(run);
   useEffect(() => {
     if (!result) send({ type: 'result' });
     if (hasOutages && !remedies) send({ type: 'remedies' });
@@ -88,16 +131,10 @@ export function Result({ run: { currentStep, view, result, remedies, recovery },
   useEffect(() => {
     if (mayHaveSteps && recovery === undefined) send({ type: 'recovery' });
   }, [currentStep.run, mayHaveSteps]);
-  const hasAdvice = recovery !== null && (recovery?.plan !== null || recovery.repairs !== '');
   const { notes = [], expectations = [], assumptions = [], wait } = result ?? {};
   const passed = expectations.filter(({ state }) => state === 'passed').length;
   return (
     <div class="result">
-      {result?.links?.map(({ label, uri, line }) => (
-        <p key={label}>
-          <LinkButton onClick={() => send({ type: 'place', uri, line })}>{`Go to ${label}`}</LinkButton>
-        </p>
-      ))}
       {notes.length > 0 && (
         <ul class="rows notes">
           {notes.map(({ mark, text }) => (
@@ -124,7 +161,7 @@ export function Result({ run: { currentStep, view, result, remedies, recovery },
           </Disclosure>
         </section>
       )}
-      {hasOutages && <Remedies list={remedies} isDown={isDown} hasAdvice={hasAdvice} send={send} />}
+      {hasOutages && <OtherRemedies run={run} send={send} />}
       <div class="actions">
         <Button primary={!recovery?.plan} onClick={() => send({ type: 'report' })}>
           Save Report…

@@ -1,10 +1,9 @@
 /** A simulation in the panel: a headline, the diagram, the phases with their explanation, and the time line. */
 
-import { Fragment, type VNode } from 'preact';
+import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatDuration } from '../../src/diagram/labels';
 import { withUnbrokenFigures } from '../../src/diagram/paint/text';
-import type { GuessView } from '../../src/protocol/result';
 import type { PhaseView } from '../../src/protocol/timeline';
 import { DiagramColumn, type ColumnParts } from '../diagram/DiagramColumn';
 import type { SendFromPanel } from '../diagram/host';
@@ -16,7 +15,7 @@ import { Comparison, RunSwitch } from './Branch';
 import { AllEvents } from './Events';
 import { PhaseExplanation, PhaseList, Stepper } from './Phases';
 import { Recovery } from './Recovery';
-import { Result } from './Result';
+import { Result, ResultSummary } from './Result';
 import { Timeline } from './Timeline';
 
 /** How a simulation uses the size of the panel. */
@@ -45,23 +44,6 @@ export function layoutOf({ width, height }: { readonly width: number; readonly h
 /** Returns the phase that contains the current event, or the wait after it. Before the first event, that is the first phase. */
 function phaseOf({ view, currentStep }: RunState): PhaseView | undefined {
   return view?.phases.find(({ last }) => currentStep.step + (currentStep.isWaiting ? 1 : 0) <= last);
-}
-
-function Guess({ guess, send }: { readonly guess: GuessView; readonly send: SendFromPanel }): VNode {
-  return (
-    <div class="guess">
-      {withUnbrokenFigures(guess.text)}
-      {guess.settings.map(
-        ({ attribute, place }) =>
-          place && (
-            <Fragment key={attribute}>
-              {' '}
-              <LinkButton onClick={() => send({ type: 'place', ...place })}>{`Set ${attribute}`}</LinkButton>
-            </Fragment>
-          ),
-      )}
-    </div>
-  );
 }
 
 /** Between two stops, the headline is the current event, because that is what the diagram shows. */
@@ -99,7 +81,6 @@ export function Headline({ run, send }: { readonly run: RunState; readonly send:
         {run.view && (
           <div>
             <h1>{withUnbrokenFigures(words?.headline ?? text)}</h1>
-            {step === steps && run.result?.guess && <Guess guess={run.result.guess} send={send} />}
             <p>{withUnbrokenFigures(words?.sentence ?? position)}</p>
           </div>
         )}
@@ -150,6 +131,7 @@ export function Simulation({ run, layout, send, column, selected }: SimulationPr
     <div class="simulation">
       <DiagramColumn
         {...column}
+        summary={isResult && <ResultSummary run={run} send={send} />}
         details={!hasDetailsBeside && column.details}
         stepper={position && !isWide && <Stepper {...position} width={diagramWidth} />}
       >

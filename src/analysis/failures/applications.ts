@@ -3,7 +3,7 @@ import { cachedByMember, type Member, needOfMember, unitOfMember, neededResource
 import type { Cluster } from '../../model/cluster';
 import { guestOf } from '../../model/guest-clusters';
 import { elementsIn, isNeedMet } from '../../model/needs/needs';
-import { memberOfSubject, memberOutagesIn } from '../../run/applications';
+import { memberOfSubject, memberOutagesIn, type OutagesOfMember } from '../../run/applications';
 import { losesDataIn } from '../../run/data-loss';
 import { totalDuration } from '../../run/outages';
 import type { Run } from '../../run/trace';
@@ -29,13 +29,18 @@ export function servicesStillUsed(cluster: Cluster, run: Run, down: readonly Ser
 
 /** Returns a function that gives the total outage of a member in ms, without those that end in the same way at rest. */
 export function outageLengthsIn(cluster: Cluster, run: Run, atRest: Run | undefined): (member: Member) => number {
-  const [outagesOf, usualOf] = [memberOutagesIn(cluster, run), atRest && memberOutagesIn(cluster, atRest)];
+  const outagesOf = causedOutagesIn(cluster, run, atRest);
+  return (member) => totalDuration(outagesOf(member));
+}
+
+/** Returns a function that finds the outages of a member, except those that it has without a failure too. */
+export function causedOutagesIn(cluster: Cluster, run: Run, atRest: Run | undefined): OutagesOfMember {
+  const outagesOf = memberOutagesIn(cluster, run);
+  const usualOf = atRest && memberOutagesIn(cluster, atRest);
   return (member) =>
-    totalDuration(
-      outagesOf(member).filter(
-        ({ from_ms, to_ms }) =>
-          to_ms === null || !usualOf?.(member).some((usual) => usual.from_ms === from_ms && usual.to_ms === to_ms),
-      ),
+    outagesOf(member).filter(
+      ({ from_ms, to_ms }) =>
+        to_ms === null || !usualOf?.(member).some((usual) => usual.from_ms === from_ms && usual.to_ms === to_ms),
     );
 }
 

@@ -11,6 +11,7 @@ import { distinct, groupBy, present } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { shortListOf } from '../../util/text';
 import { clauseKey, describeCauses } from './causes';
+import { memoryShortageOf, type MemoryShortage } from './memory-shortage';
 import { downReasonOf, downReasonTexts, type DownReason } from './reasons';
 import type { Service } from './services';
 import { distinctSettings, withoutLines, type Cite } from './settings';
@@ -33,9 +34,10 @@ export interface Loss {
   readonly detail?: string | undefined;
   /** With the reason `disk`: what it lacks, such as `disk LUN1`. */
   readonly missing?: readonly string[] | undefined;
-  /** The resource that fails, or takes too long. */
+  /** The resource that fails, takes too long, or does not come online. */
   readonly resource?: string | undefined;
   readonly causes?: readonly Cause[] | undefined;
+  readonly shortage?: MemoryShortage | undefined;
   /** What is down of a service that still runs in part: roles of a guest cluster, or the role itself. */
   readonly parts?: readonly Part[] | undefined;
 }
@@ -70,9 +72,9 @@ export function lossFor(service: Service, { why, detail, names, causes }: Reason
     service,
     why: downReasonOf(why),
     exactWhy: why,
-    detail: why === 'failed' || why === 'no_replica' ? detail : undefined,
+    detail: why === 'failed' || why === 'no_replica' || why === 'dependency' ? detail : undefined,
     missing: why === 'disk' ? names : undefined,
-    resource: why === 'failed' || why === 'timeout' ? names?.[0] : undefined,
+    resource: why === 'failed' || why === 'timeout' || why === 'dependency' ? names?.[0] : undefined,
     causes,
   };
 }
@@ -100,10 +102,11 @@ export function blamedReason({ why, causes = [] }: Loss): DownReason {
   return why === 'memory' && other && isRefusalCode(other) ? downReasonOf(refusalReasons[other]) : why;
 }
 
-/** Adds to a loss which roles are down, if its service still runs in part at the end of the run. */
+/** Adds to a loss what the end of the run shows: the memory that it lacks, or which roles are down if it still runs in part. */
 export function withParts(cluster: Cluster, run: Run, loss: Loss): Loss {
   const { service } = loss;
-  if (service.machine) return loss;
+  if (service.machine)
+    return loss.why === 'memory' ? { ...loss, shortage: memoryShortageOf(cluster, run, service) } : loss;
   const subjects = downSubjectsOf(cluster, run, service);
   const parts = subjects.map((subject): Part => {
     const down = lostResourcesOfPartialRole(cluster, run, subject);
@@ -220,7 +223,18 @@ function furtherCauses({ why, causes = [] }: Loss): readonly Cause[] {
 
 /** Is equal for losses that one sentence explains. */
 export function reasonKey(loss: Loss): string {
-  return [loss.why, loss.detail, ...distinct(furtherCauses(loss).map(clauseKey))].join(';');
+  // Each virtual machine lacks a file of its own.
+  const detail = loss.exactWhy === 'dependency' ? loss.exactWhy : loss.detail;
+  return [loss.why, detail, ...distinct(furtherCauses(loss).map(clauseKey))].join(';');
+}
+
+/** Returns `resource ERP Configuration does not come online: B cannot find …`. Of several obstacles, the first is an example. */
+function describeOfflineResources(losses: readonly Loss[]): string {
+  const names = distinct(losses.flatMap(({ resource }) => resource ?? []));
+  const [detail, otherDetail] = distinct(losses.flatMap((loss) => loss.detail ?? []));
+  const who = names.length === 1 ? `resource ${shortListOf(names, 1)} does` : `resources ${shortListOf(names, 2)} do`;
+  const example = otherDetail === undefined ? '' : 'for example, ';
+  return `${who} not come online${detail === undefined ? '' : `: ${example}${detail}`}`;
 }
 
 function describeWithoutCauses(why: DownReason, losses: readonly Loss[]): string {
@@ -230,6 +244,8 @@ function describeWithoutCauses(why: DownReason, losses: readonly Loss[]): string
   };
   const missing = why === 'disk' ? distinct(losses.flatMap((loss) => loss.missing ?? [])) : [];
   if (missing.length > 0) return `${shortListOf(missing, 3)} ${missing.length === 1 ? 'is' : 'are'} unavailable`;
+  if (losses.every(({ exactWhy, resource }) => exactWhy === 'dependency' && resource !== undefined))
+    return describeOfflineResources(losses);
   const detail = common((loss) => loss.detail);
   if (detail) return why === 'no_replica' ? `${downReasonTexts[why]}: ${detail}` : detail;
   const exactWhy = common((loss) => loss.exactWhy);

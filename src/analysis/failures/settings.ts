@@ -4,6 +4,7 @@ import { writtenValueOf } from '../../checks/queries/syntax';
 import type { Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { collectionOfKind, kindsWithState, namespaces } from '../../model/kinds';
+import { isStated } from '../../model/stated';
 import type { Setting } from '../../run/causes';
 import { declaredSubjects, type DeclaredSubject } from '../../run/subjects';
 import { unique } from '../../util/arrays';
@@ -13,7 +14,11 @@ export type Cite = (settings: readonly Setting[]) => string;
 
 export const withoutLines: Cite = () => '';
 
-export function distinctSettings(settings: readonly Setting[]): readonly Setting[] {
+export function settingOf({ kind, name }: Pick<Setting, 'kind' | 'name'>, attribute: string): Setting {
+  return { kind, name, attribute };
+}
+
+export function distinctSettings<S extends Setting>(settings: readonly S[]): readonly S[] {
   return unique(settings, ({ kind, name, attribute }) => [kind, name, attribute].join());
 }
 
@@ -28,6 +33,13 @@ function elementOf(cluster: Cluster, { kind, name }: Setting): Written | undefin
   if (withState) return declaredSubjects[withState](cluster).get(key);
   const namespace = namespaces.find((known) => known === kind);
   return namespace && collectionOfKind(cluster, namespace).get(key);
+}
+
+/** Checks whether the design states a value, which then is neither a default nor made up by an import. */
+export function isSettingStated(cluster: Cluster, setting: Setting): boolean {
+  const element = elementOf(cluster, setting);
+  if (!element) return false;
+  return isStated(cluster, { values: {}, ...element, kind: element.block.keyword.text }, setting.attribute ?? '');
 }
 
 /** Returns the value of a setting in its element or in `defaults`, or else the element; undefined if that is not declared. */

@@ -6,6 +6,7 @@ import { distinct, groupBy, present } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, formatSome } from '../../util/text';
 import type { Fault } from './faults';
 import { describeReason, reasonKey, settingsBehind, type Loss } from './losses';
+import { describeMemoryShortage } from './memory-shortage';
 import {
   isAnyApplicationDown,
   lostApplications,
@@ -162,7 +163,7 @@ export function describeByReason(
   return [...groupBy(losses, reasonKey).values()].map((some) =>
     describe(
       some.map(({ service }) => service),
-      describeReason(some, cite),
+      describeReason(some, cite) + describeMemoryShortage(some),
     ),
   );
 }

@@ -5,6 +5,7 @@ import type { Backup, Disk, Element, Replica, Server, Storage, Vhd, Group, Virtu
 import type { FaultKind } from '../../model/kinds';
 import type { Targets } from '../../model/tiers';
 import type { TimedAction } from '../../run/input';
+import type { OutagePart } from '../downtime/parts';
 import type { Loss } from '../failures/losses';
 import type { UntestedFaults } from '../failures/outcome';
 
@@ -60,6 +61,8 @@ export interface DowntimePart extends Figure {
     | 'restore'
     | 'start'
     | 'reconnect';
+  /** What the simulation says about it. */
+  readonly simulated?: OutagePart;
   /** What a restore copies until then. */
   readonly bytes?: number;
 }

@@ -7,14 +7,15 @@ import { DestroyedData } from '../../model/needs/data';
 import { reactionTimeOf } from '../../model/tiers';
 import { isOffByDesign, memberOutagesIn, subjectOfMember } from '../../run/applications';
 import { dataLossIn, failoversOf } from '../../run/data-loss';
-import { isRecurring } from '../../run/outages';
+import { isRecurring, totalDuration } from '../../run/outages';
 import { type Run, type Outage, subjectKey } from '../../run/trace';
 import type { WaitReason } from '../../run/waits';
 import { groupBy, sumBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { runToEnd } from '../../util/slices';
 import { repairTimeOf } from '../availability/rates';
-import { outageLengthsIn, serviceOfMember } from '../failures/applications';
+import { outageParts, type OutagePart } from '../downtime/parts';
+import { causedOutagesIn, outageLengthsIn, serviceOfMember } from '../failures/applications';
 import { recoversWithItsMembers } from '../failures/group-traits';
 import { longestObstacle, lossFor } from '../failures/losses';
 import { findService } from '../failures/services';
@@ -31,7 +32,6 @@ import {
   sumOfFigures,
   neverBack,
 } from './option';
-import { reconnectTimesIn } from './reconnect';
 import type { Recovery } from './recovery';
 import { lossByEvent, lossOfReplica } from './replica-loss';
 import { runWithRepair, recoveryAfterReaction } from './timed-runs';
@@ -42,7 +42,7 @@ interface ReadRun {
   readonly outageOf: (member: Member) => number;
   /** Whether retries would interrupt it indefinitely. */
   readonly recurs: (member: Member) => boolean;
-  readonly reconnectOf: (member: Member) => number;
+  readonly partsOf: (member: Member) => readonly OutagePart[];
   readonly lossOf: (member: Member) => Figure;
 }
 
@@ -52,15 +52,15 @@ export function isDataOwner(member: Member): member is DataOwner {
 
 function readRun({ cluster, atRest }: FailureSimulator, run: Run): ReadRun {
   const failovers = dataLossIn(run);
-  const lengthOf = outageLengthsIn(cluster, run, atRest.run);
+  const outagesOf = causedOutagesIn(cluster, run, atRest.run);
   const recurs = (member: Member): boolean =>
     run.repeatsFrom_ms !== undefined &&
     memberOutagesIn(cluster, run)(member).some((outage) => isRecurring(run, outage));
   return {
     run,
-    outageOf: (member) => (recurs(member) ? Infinity : lengthOf(member)),
+    outageOf: (member) => (recurs(member) ? Infinity : totalDuration(outagesOf(member))),
     recurs,
-    reconnectOf: reconnectTimesIn(cluster, run),
+    partsOf: (member) => outageParts(cluster, run, member, outagesOf(member)),
     lossOf: (member) =>
       failovers.length > 0 && isDataOwner(member)
         ? largestFigure(failoversOf(cluster, member, failovers).flatMap((one) => lossByEvent(cluster, run, one)))
@@ -76,18 +76,8 @@ const partsByReason: Readonly<Partial<Record<WaitReason, DowntimePart['kind']>>>
   reconnect: 'reconnect',
 };
 
-/** Returns how long some outages wait before their start begins, by what they wait for. */
-function partsBeforeStart(outages: readonly Outage[]): readonly DowntimePart[] {
-  const parts = outages.flatMap(({ waits, to_ms }) =>
-    waits.map(({ why, from_ms }, index) => ({
-      kind: partsByReason[why] ?? 'waiting',
-      ms: (waits[index + 1]?.from_ms ?? to_ms ?? from_ms) - from_ms,
-    })),
-  );
-  const byKind = groupBy(parts, ({ kind }) => kind);
-  return [...byKind].flatMap(([kind, same]) =>
-    kind === 'start' || kind === 'reconnect' ? [] : { kind, ms: sumBy(same, ({ ms }) => ms) },
-  );
+function simulatedPart(simulated: OutagePart): DowntimePart {
+  return { kind: partsByReason[simulated.why] ?? 'waiting', ms: simulated.ms, simulated };
 }
 
 /** Divides a simulated downtime into its first parts and the rest. */
@@ -112,7 +102,8 @@ function partsOf(
   rest: DowntimePart['kind'],
 ): readonly DowntimePart[] {
   const total_ms = read.outageOf(member);
-  const untilOnline = divided(total_ms - read.reconnectOf(member), first, rest);
+  const reconnect_ms = sumBy(read.partsOf(member), ({ why, ms }) => (why === 'reconnect' ? ms : 0));
+  const untilOnline = divided(total_ms - reconnect_ms, first, rest);
   return divided(total_ms, untilOnline, 'reconnect');
 }
 
@@ -214,15 +205,14 @@ export class SimulatedRecovery {
     if (member.kind === 'virtual_machine' && ms + dataLoss.ms === 0) return keepsRunning;
     const isAutomatic = read === this.#failed;
     const waiting = needed.waitsFor && needed.downtime.ms >= ms ? needed.waitsFor : member;
-    const outages = this.#outagesOf(waiting);
-    const obstacle = longestObstacle(outages);
+    const obstacle = longestObstacle(this.#outagesOf(waiting));
     const service = obstacle?.causes && serviceOfMember(cluster, waiting);
     const own: RecoveryOption = {
       method: ms === 0 ? 'none' : isAutomatic ? 'automatic' : 'administrator',
       downtime: { ms },
       dataLoss,
       parts: isAutomatic
-        ? partsOf(read, member, partsBeforeStart(outages), 'start')
+        ? read.partsOf(member).map(simulatedPart)
         : partsOf(read, member, [{ kind: 'reaction', ms: reactionTimeOf(cluster) }], 'steps'),
       actions: read.run.input.actions,
       obstacle: service && lossFor(service, obstacle),

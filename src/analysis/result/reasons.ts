@@ -14,6 +14,8 @@ export type OutageReason =
   | { readonly kind: 'down'; readonly loss: Loss | undefined; readonly wait: Wait }
   /** An action has stopped it, or made it fail. */
   | { readonly kind: 'stopped'; readonly action: TraceEvent; readonly isOrdered: boolean }
+  /** It is a workload that has failed in a running virtual machine. `isNoticed`: the cluster has raised an alert. */
+  | { readonly kind: 'failed_workload'; readonly isNoticed: boolean }
   /** It is an application, which waits or has waited for these members. */
   | { readonly kind: 'members'; readonly members: readonly string[] }
   /** The run ends before the outage does, and more would have happened. */
@@ -39,7 +41,7 @@ export type OutageReason =
     };
 
 /** Checks whether an action takes something away. The end of an outage can follow from one, but the service did not wait for it. */
-function isDisrupting({ action, subject }: TraceEvent): boolean {
+export function isDisrupting({ action, subject }: TraceEvent): boolean {
   const verb = action?.phrase.verb ?? '';
   const verbs = subject.kind === 'node' ? ['stop', 'shutdown', 'restart'] : [];
   return ['fail', 'crash', 'isolate', 'disconnect', 'partition', ...verbs].includes(verb);
@@ -103,6 +105,12 @@ export function outageReason(
   if (outage.to_ms === null && isCutShort) return { kind: 'open' };
   if (!wait) return { kind: 'not_recorded' };
   if (outage.to_ms !== null) return howItEnded(run, service, outage);
+  if (outage.subject.kind === 'workload' && wait.why === 'failed') {
+    const failure = run.events.findLast(
+      ({ subject, details }) => subject.name === outage.subject.name && details?.noticed !== undefined,
+    );
+    return { kind: 'failed_workload', isNoticed: failure?.details?.noticed === true };
+  }
   const action = wait.why === 'stopped' || wait.why === 'failed' ? actionBehind(run.events, wait.event) : undefined;
   // An action that only tries to start or move a role is not why a resource fails.
   if (action && (wait.why === 'stopped' || isDisrupting(action)))

@@ -4,6 +4,7 @@ import type { Cluster } from '../../model/cluster';
 import { destinationOf } from '../../model/copies';
 import type { Setting } from '../../run/causes';
 import { present } from '../../util/arrays';
+import { resiliencySetting } from '../downtime/settings';
 import { serviceOfMember } from '../failures/applications';
 import { settingsBehind } from '../failures/losses';
 import type { DowntimePart, RecoveryOption } from '../recovery/option';
@@ -18,14 +19,13 @@ function settingOf(element: Pick<Setting, 'kind' | 'name'> | undefined, attribut
 
 function settingOfLongestPart(cluster: Cluster, holder: Member, { option, fault }: WorstCase): Setting | undefined {
   const [longest] = option.parts.toSorted((left, right) => right.ms - left.ms);
-  const { group, machine } = serviceOfMember(cluster, option.waitsFor ?? holder) ?? {};
+  const awaited = longest?.simulated?.member ?? option.waitsFor ?? holder;
+  if (awaited.kind === 'workload' && longest?.simulated?.why === 'starting') return settingOf(awaited, 'online_time');
+  const { group, machine } = serviceOfMember(cluster, awaited) ?? {};
   const whole = { kind: 'cluster', name: cluster.name } as const;
   const isMostlyBoot = longest && machine && 2 * machine.values.boot_time > longest.ms;
   const settings: Partial<Record<DowntimePart['kind'], Setting | undefined>> = {
-    resiliency:
-      group?.values.resiliency_period === undefined
-        ? settingOf(whole, 'resiliency_default_period')
-        : settingOf(group, 'resiliency_period'),
+    resiliency: resiliencySetting(cluster, group),
     reaction: settingOf(whole, 'reaction_time'),
     repair: fault?.kind === 'witness' || fault?.kind === 'link' ? undefined : settingOf(fault, 'mttr'),
     restore: settingOf(option.copy, 'restore_speed'),

@@ -1,5 +1,6 @@
 /** `hacluster simulate`: prints one run as text, JSON or HTML. */
 
+import { partsOfRun } from '../../analysis/downtime/run';
 import { findRecovery, type Recovery } from '../../analysis/recovery/recovery';
 import { runResult } from '../../analysis/result/result';
 import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
@@ -115,7 +116,10 @@ function runJson(cluster: Cluster, run: Run, questions: readonly QuestionView[],
   const recovery = findRecovery(cluster, run);
   return {
     ...runToJson(cluster, run, locate),
-    result: resultToJson(result, describeResult(cluster, run, recovery).headline),
+    result: {
+      ...resultToJson(result, describeResult(cluster, run, recovery).headline),
+      parts: partsOfRun(cluster, run).map(({ why, ms }) => ({ why, ms })),
+    },
     data_loss: [...new Set(result.dataLoss.map(({ subject }) => subject.name))],
     recovery: recovery ? recoveryJson(cluster, recovery) : null,
     open_questions: questions.map(questionJson),

@@ -1,6 +1,6 @@
 /** A report as plain text in parts. HTML and Markdown are both written from it. */
 import type { ViewName } from '../../diagram/diagram';
-import type { FollowUp, Instruction, StepView } from '../../protocol/result';
+import type { DowntimeView, FollowUp, Instruction, StepView } from '../../protocol/result';
 import { sumBy } from '../../util/arrays';
 import { markedName, type NamedElement } from './assumed';
 
@@ -82,6 +82,8 @@ export interface ReportDocument extends ReportSummary {
   readonly kind: string;
   readonly name: string;
   readonly subtitle: string;
+  /** Follows the summary of a run. */
+  readonly downtime?: DowntimeView | undefined;
   /** With a cover, the summary and these sections are the first page, and the contents follow. */
   readonly cover?: {
     readonly description: string;

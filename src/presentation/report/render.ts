@@ -8,9 +8,10 @@ import { capitalised, formatNumber } from '../../util/text';
 import type { ReportDocument, ReportSection, ReportTable } from './document';
 import type { ReportDiagrams } from './diagrams';
 import type { ReportPhases } from './phases';
+import { downtimeTable, downtimeTree } from './render-downtime';
 import { phasesTitle, phasesTree } from './render-phases';
 import { stepperHash, stepperScript } from './stepper';
-import { reportStyle, phasesStyle } from './style';
+import { downtimeStyle, reportStyle, phasesStyle } from './style';
 
 function withoutEmptyColumns(table: ReportTable): ReportTable {
   const kept = [...table.head.keys()].filter((column) => table.rows.some((row) => row[column]));
@@ -160,6 +161,7 @@ export function htmlReport(
       h('h1', { class: mark }, [verdict]),
       ...(sentence ? [h('p', {}, [sentence])] : []),
       ...listTrees(list),
+      ...present(report.downtime).map(downtimeTree),
       ...(cover
         ? [
             h('div', { class: 'cover' }, [
@@ -184,7 +186,7 @@ export function htmlReport(
     '<meta name="viewport" content="width=device-width">',
     `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'${scriptPolicy}">`,
     `<title>${escapeXml(name)}: ${kind}</title>`,
-    `<style>${reportStyle}${phases ? phasesStyle : ''}</style>`,
+    `<style>${reportStyle}${report.downtime ? downtimeStyle : ''}${phases ? phasesStyle : ''}</style>`,
     '</head>',
     `<body>${toSvgText(body)}${script}</body>`,
     '</html>',
@@ -260,6 +262,7 @@ export function markdownReport(report: ReportDocument, origin: string): string {
     `**${plain(verdict)}.** ${plain(sentence)}`.trimEnd(),
     '',
     ...(list.length > 0 ? [...list.map((text) => `* ${plain(text)}`), ''] : []),
+    ...(report.downtime ? sectionLines(downtimeTable(report.downtime), 2) : []),
     ...(cover?.sections.flatMap((section) => sectionLines(section, 2)) ?? []),
     ...(cover ? ['## Contents', '', ...sections.map(contentsLine), ''] : []),
     ...sections.flatMap((section) => sectionLines(section, 2)),

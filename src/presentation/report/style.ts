@@ -119,6 +119,20 @@ ul { margin: 0 0 12px; padding-left: 18px; font-size: 12px; line-height: 18px; }
 }
 `;
 
+export const downtimeStyle = `
+.downtime ul { display: grid; grid-template-columns: fit-content(34%) minmax(48px, 1fr) auto fit-content(34%); column-gap: 12px; padding: 0; overflow-wrap: anywhere; }
+.downtime ul:has(.rto) { padding-top: 16px; }
+.downtime li { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; align-items: center; min-height: 22px; }
+.downtime small { color: var(--muted); font-size: 11px; font-weight: 400; }
+.downtime .number { white-space: nowrap; }
+.downtime .longest { font-weight: 600; }
+.track { position: relative; align-self: stretch; }
+.share { position: absolute; top: calc(50% - 6px); height: 12px; min-width: 2px; border-radius: 3px; background: color-mix(in srgb, var(--muted) 65%, var(--page)); }
+.longest .share { background: var(--warning); }
+.rto { position: absolute; height: 100%; border-left: 1px dashed; }
+.rto small { position: absolute; bottom: 100%; transform: translateX(-50%); white-space: nowrap; }
+`;
+
 /** For the phases of a run. Only a screen hides those that are not current. */
 export const phasesStyle = `
 .stepper { display: none; gap: 8px; min-width: 0; }

@@ -32,6 +32,7 @@ import {
   describeAfterOutage,
   describeBack,
   describeInterrupted,
+  describeLackingMemory,
   describeLostResources,
   reasonsOfDown,
   describeStopCause,
@@ -216,7 +217,10 @@ function cautionsOfRun(cluster: Cluster, run: Run, result: RunResult): readonly 
 function whyDown(run: Run, result: RunResult): readonly string[] {
   const byReason = reasonsOfDown(run, result);
   const isNamed = byReason.length === 1 && result.down.length <= 2;
-  return byReason.map(([why, some]) => (isNamed ? `${capitalised(why)}.` : `${namesOf(some)}: ${why}.`));
+  return byReason.map(([why, some]) => {
+    const reason = why + describeLackingMemory(result, some);
+    return isNamed ? `${capitalised(reason)}.` : `${namesOf(some)}: ${reason}.`;
+  });
 }
 
 /** Ends the headline of a result for which there are steps. */

@@ -2,8 +2,9 @@
 
 import { describeCauses } from '../../analysis/failures/causes';
 import { describeReason, reasonKey, settingsBehind, type Loss } from '../../analysis/failures/losses';
+import { describeMemoryShortage } from '../../analysis/failures/memory-shortage';
 import { downReasonTexts } from '../../analysis/failures/reasons';
-import { withoutLines } from '../../analysis/failures/settings';
+import { settingOf, withoutLines } from '../../analysis/failures/settings';
 import { describeState } from '../../analysis/failures/wording';
 import type { OutageReason } from '../../analysis/result/reasons';
 import type { Affected, RunResult } from '../../analysis/result/result';
@@ -93,6 +94,10 @@ export function describeOutageReason(run: Run, { service, outages }: Affected, r
       if (reason.action.action?.phrase.options.includes('permanently'))
         return `every start fails after “${reason.action.text}”`;
       return `nothing is started again after “${reason.action.text}”`;
+    case 'failed_workload':
+      return reason.isNoticed
+        ? 'the cluster only raises an alert, and does not restart the workload'
+        : 'the workload is not monitored, so the cluster cannot see that it has failed';
     case 'members':
       return outages.at(-1)?.to_ms === null
         ? `lacks ${formatSome(reason.members)}`
@@ -103,6 +108,7 @@ export function describeOutageReason(run: Run, { service, outages }: Affected, r
       return outages.at(-1)?.to_ms === null ? 'the saved simulation does not say why' : 'was down for a time';
     case 'interrupted': {
       if (reason.waitFor('machine')) return 'started after its virtual machine';
+      if (reason.retry && reason.waitFor('threshold')) return `waited at its failover threshold${count}`;
       if (reason.retry) return describeRetry(reason.retry) + count;
       if (service?.kind === 'nlb_cluster' && !reason.awaitedAction) return 'had too few members for a time';
       const reconnect = reason.waitFor('reconnect') ? ', and clients had to find its new address' : '';
@@ -128,7 +134,8 @@ export function reasonsOfDown(
     const reason = reasonOf(one);
     if (reason.kind !== 'down' || !reason.loss) return textOf(one);
     const { wait, loss } = reason;
-    const sharesText = wait.why === 'preempted' || (isPlacementReason(wait.why) && wait.causes);
+    const sharesText =
+      wait.why === 'preempted' || wait.why === 'dependency' || (isPlacementReason(wait.why) && wait.causes);
     return sharesText ? `${wait.why} ${reasonKey(loss)}` : textOf(one);
   };
   return [...groupBy(down, keyOf).values()].map((some) => {
@@ -137,13 +144,23 @@ export function reasonsOfDown(
   });
 }
 
+/** Returns the figures that follow the reason of some services if they lack memory. */
+export function describeLackingMemory({ outcome }: RunResult, down: readonly Affected[]): string {
+  const services = new Set(down.map(({ service }) => service));
+  return describeMemoryShortage(outcome.lost.filter(({ service }) => services.has(service)));
+}
+
 function lossesOf({ down, reasonOf }: RunResult): readonly Loss[] {
   return down.map(reasonOf).flatMap((reason) => (reason.kind === 'down' ? (reason.loss ?? []) : []));
 }
 
 /** Returns the settings that keep services down at the end of a run. */
 export function settingsOfResult(result: RunResult): readonly Setting[] {
-  return settingsBehind(lossesOf(result));
+  const unmonitored = result.down.filter((affected) => {
+    const reason = result.reasonOf(affected);
+    return reason.kind === 'failed_workload' && !reason.isNoticed;
+  });
+  return [...settingsBehind(lossesOf(result)), ...unmonitored.map(({ subject }) => settingOf(subject, 'monitored'))];
 }
 
 /** Returns `It has no witness.`, to follow the votes of a stopped cluster. Those already name a witness that has failed. */

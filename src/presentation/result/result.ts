@@ -1,7 +1,7 @@
 /** The result of a simulation below its headline: outages and suggested changes, for the page and for a report. */
 
 import { runResult, type RunResult } from '../../analysis/result/result';
-import { blockHeaderOf, type Place } from '../../language/declaration';
+import type { Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { formatMemory, runningMb } from '../../model/memory';
@@ -11,7 +11,8 @@ import type { RecoveryView, ReportOptions, ResultView } from '../../protocol/res
 import { candidatesOf } from '../../run/placements';
 import type { Run, TraceEvent } from '../../run/trace';
 import { paragraph } from '../../util/text';
-import { linksToSettings } from '../links';
+import { downtimeView } from '../downtime/view';
+import { linksToSettings, type LineOf } from '../links';
 import {
   recoveryParts,
   reportSection,
@@ -24,7 +25,6 @@ import { htmlReport, markdownReport } from '../report/render';
 import { candidateRows, expectationsAt } from '../timeline/event-details';
 import { describeRun } from '../timeline/story';
 import { runAssumptions, shownAssumptions } from './assumptions';
-import { describeGuessedStarts, guessedStartsText } from './guessed-starts';
 import { describeResult } from './headline';
 import { describeOutageRow, formatOutageTotal, settingsOfResult } from './reasons';
 
@@ -58,18 +58,15 @@ export function resultView(
   id: ResultView['run'],
   where: (place: Place) => ExpectationRow['place'],
 ): ResultView {
-  const guess = describeGuessedStarts(cluster, run);
+  const lineOf: LineOf = (place) => where(place) ?? undefined;
   return {
     run: id,
-    guess: guess && {
-      text: guess.text,
-      settings: guess.settings.map(({ element, attribute }) => ({ attribute, place: where(blockHeaderOf(element)) })),
-    },
+    downtime: downtimeView(cluster, run, lineOf),
     notes: [
       ...describeResult(cluster, run).notes,
       ...shownAssumptions(cluster, run).map(({ text }) => ({ mark: 'amber' as const, text })),
     ],
-    links: linksToSettings((place) => where(place) ?? undefined, cluster, settingsOfResult(runResult(cluster, run))),
+    links: linksToSettings(lineOf, cluster, settingsOfResult(runResult(cluster, run))),
     isTested: runResult(cluster, run).outcome.untested === undefined,
     isRecovered: runResult(cluster, run).recoverySteps.length > 0,
     expectations: expectationsAt(cluster, run, run.events.length, where),
@@ -156,7 +153,9 @@ export function resultReport(
     subtitle: `${cluster.name}, simulated for ${formatRounded(run.end_ms)}`,
     mark,
     verdict: headline,
-    sentences: [paragraph(guessedStartsText(cluster, run), sentence), ...notes.map(({ text }) => text)],
+    // The reader of a report may not have the design, so it cites no lines.
+    downtime: downtimeView(cluster, run, () => undefined),
+    sentences: [sentence, ...notes.map(({ text }) => text)],
     sections: [...(recovery ? [recoverySection(recovery)] : []), ...sectionsOf(cluster, run, remedies)],
   };
   if (format === 'markdown') return markdownReport(report, origin);

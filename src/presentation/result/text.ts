@@ -8,10 +8,11 @@ import type { Cluster } from '../../model/cluster';
 import { formatDuration, formatRounded } from '../../model/duration';
 import type { RecoveryView } from '../../protocol/result';
 import type { Run } from '../../run/trace';
-import { groupBy, present } from '../../util/arrays';
+import { groupBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { formatCount, formatSome, paragraph } from '../../util/text';
 import { shownAssumptionLines } from '../assumptions';
+import { downtimeSection } from '../downtime/text';
 import {
   answer,
   deferred,
@@ -27,7 +28,6 @@ import { recoveryLines, recoveryOutline } from '../recovery/text';
 import { describeLinks, settingLinks } from '../settings';
 import { describePhases } from '../timeline/story';
 import { runAssumptions, shownAssumptions } from './assumptions';
-import { guessedStartsText } from './guessed-starts';
 import { describeResult } from './headline';
 import { describeOutageRow, formatOutageTotal, settingsOfResult } from './reasons';
 import { recoveryView } from './recovery';
@@ -56,11 +56,11 @@ function eventLines({ events, end_ms, bounded }: Run, indent: number): Printout 
   return [table(rows, { numbers: [0, 1], indent }), ' '.repeat(indent) + end];
 }
 
-function resultLines(cluster: Cluster, run: Run, guess?: string): Printout {
+function resultLines(cluster: Cluster, run: Run): Printout {
   const { mark, headline, sentence, notes } = describeResult(cluster, run, findRecovery(cluster, run));
   return [
     answer(mark, `${headline}.`),
-    ...[...present(guess), sentence, ...notes.map(({ text }) => text)].map((text) => `  ${text}`),
+    ...[sentence, ...notes.map(({ text }) => text)].filter(Boolean).map((text) => `  ${text}`),
   ];
 }
 
@@ -143,9 +143,10 @@ export function runText(
     ...caveats,
   ];
   const inTerminal = (): Printout => [
-    ...resultLines(cluster, run, guessedStartsText(cluster, run)),
+    ...resultLines(cluster, run),
     ...describeLinks(settingLinks(settingsOfResult(runResult(cluster, run))), cite).map((line) => `  ${line}`),
     ...phaseSection(cluster, run),
+    ...downtimeSection(cluster, run, cite),
     ...details(formatCount(run.events.length, 'event'), section('Events:', eventLines(run, 2))),
     ...details('outages', outageSections(cluster, run)),
     ...caveats,

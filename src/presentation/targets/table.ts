@@ -36,6 +36,7 @@ import type { TargetCase, TargetCell, TargetRow, TargetsView } from '../../proto
 import { distinct, groupBy, present } from '../../util/arrays';
 import { formatList, paragraph } from '../../util/text';
 import { describeWhyUntested } from '../assumptions';
+import { commonLabels, labelOfPart } from '../downtime/labels';
 import { withQuestions } from '../questions/verdict';
 import { questionViews } from '../questions/view';
 import { settingLinks } from '../settings';
@@ -53,10 +54,11 @@ const maxRowsAlike = { services: 4, applications: 20 };
 /** The details of a row name this many of its members. */
 const maxNames = 30;
 
-function describePart({ kind, ms, missing, bytes }: DowntimePart, { fault, option }: WorstCase): string {
+function describePart({ kind, ms, missing, bytes, simulated }: DowntimePart, { fault, option }: WorstCase): string {
+  if (simulated) return `${labelOfPart(simulated)}: ${formatRoundedUp(ms)}`;
   const labels: Record<DowntimePart['kind'], string> = {
-    detection: 'detection',
-    resiliency: 'resiliency period',
+    detection: commonLabels.detection,
+    resiliency: commonLabels.unmonitored,
     waiting: option.delayedBy ? `waiting for ${option.delayedBy.name}` : 'waiting',
     reaction: 'an administrator reacts and does the steps',
     steps: 'the cluster recovers',
@@ -65,7 +67,7 @@ function describePart({ kind, ms, missing, bytes }: DowntimePart, { fault, optio
     node_boot: 'boot of the replaced nodes',
     restore: bytes && !missing ? `${formatBytes(bytes)} restored` : 'restore',
     start: 'start',
-    reconnect: 'clients find the new address',
+    reconnect: commonLabels.reconnect,
   };
   const isEndless = kind === 'waiting' && ms === Infinity && !missing;
   if (kind === 'waiting' && missing && ms < Infinity) return `${labels[kind]}: ${formatAtLeast(ms)}`;

@@ -190,7 +190,7 @@ function whyFailed(engine: Engine, resource: ResourceRun, owner: NodeRun): Reaso
   if (why !== 'disk') return { why, names, event: faultOnOwner };
   const missing = missingOn(engine, resource, owner);
   const isFileOfProvider = isConfiguration(part.resource) && !lostSharedDisk(engine, resource, owner);
-  return isFileOfProvider || !missing ? { why: 'dependency', names } : { why, names: missing };
+  return isFileOfProvider || !missing ? { why: 'dependency', names, detail: obstacle.text } : { why, names: missing };
 }
 
 /** Returns why a group is not on a node that could start it; undefined if it is. */

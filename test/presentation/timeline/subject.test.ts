@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { guessedStartsText, describeGuessedStarts } from '../../../src/presentation/result/guessed-starts';
-import { describeResult } from '../../../src/presentation/result/headline';
-import { resultReport } from '../../../src/presentation/result/result';
+import { movedRoles } from '../../../src/analysis/result/moved';
+import { describeMoved } from '../../../src/presentation/result/moved';
 import { positionAfterSwitch } from '../../../src/presentation/timeline/branch';
 import { followedEvent } from '../../../src/presentation/timeline/followed-event';
 import { phasesOf } from '../../../src/presentation/timeline/phases';
@@ -57,68 +56,8 @@ describe('the subject of a run', () => {
   });
 });
 
-describe('a guessed start time', () => {
-  it.each([
-    [sql(), failure, 'That counts 2 s for the start of Engine.'],
-    [`${sql()}application Shop { needs = Engine }`, failure, 'That counts 2 s for the start of Engine.'],
-    [sql('online_time = 2s'), failure, undefined],
-    [sql(), 'at 0s fail resource Engine permanently', undefined],
-    [machine('A'), failure, 'That counts 1 min for the boot of A.'],
-    [machine('A', 'workload Web { online_time = 9s }'), failure, 'That counts 1 min for the boot of A.'],
-    [`${machine('A')}defaults { virtual_machine { boot_time = 1m } }`, failure, undefined],
-    [machine('A'), 'at 0s save virtual_machine A; at 1m start virtual_machine A', undefined],
-    [eight, failure, undefined],
-    [
-      `${machine('A')}${machine('B', '', 'HV-02')}application Shop { needs = A or B }`,
-      failure,
-      'The outage of A counts 1 min for its boot.',
-    ],
-  ])('%#: is named if the subject has waited for it', (design, actions, text) => {
-    expect(describeGuessedStarts(...runOf(`${head}\n${design}`, actions))?.text).toBe(text);
-  });
-
-  it('is named with its attribute in a saved page', () => {
-    const simulated = runOf(`${head}\n${sql()}`, failure);
-    expect(guessedStartsText(...simulated)).toContain('To replace this guess, set online_time.');
-    expect(resultReport(...simulated, [], { format: 'html', origin: '' })).toContain(guessedStartsText(...simulated));
-  });
-});
-
-describe('a guessed reconnect time', () => {
-  const placed = `network NetA { subnet = "10.1.0.0/24"  site = A }  network NetB { subnet = "10.2.0.0/24"  site = B }
-    network Heartbeat { role = cluster }`;
-  const design = (networks: string, stated = '') => `cluster C { version = "2022"  quorum { witness = "account" } }
-    defaults { node { memory = 16GB } }  site A  site B  ${networks}
-    node A1 { site = A }  node A2 { site = A }  node B1 { site = B }  node B2 { site = B }
-    group Print { owner = A1  ip_address InA { address = "10.1.0.9" }  ip_address InB { address = "10.2.0.9" }
-      network_name PRINT1 { depends_on = InA or InB  ${stated} } }`;
-  const toB = 'at 0s move group Print to B1';
-  const sentence = 'Clients count as finding PRINT1 at once in another subnet.';
-
-  it.each([
-    [toB, true],
-    ['at 0s fail site A', true],
-    [`${toB}; at 1h move group Print to A1`, true],
-    ['at 0s move group Print to A2', false],
-    ['at 0s fail resource PRINT1', false],
-    ['at 0s fail resource PRINT1 permanently', false],
-  ])('is named after “%s” if a stated one would count: %s', (actions, isNamed) => {
-    for (const networks of [placed, 'network LAN']) {
-      const [, { outages }] = runOf(design(networks, 'reconnect_time = 5m'), actions);
-      expect(outages.some(({ waits }) => waits.some(({ why }) => why === 'reconnect'))).toBe(isNamed);
-      expect(describeGuessedStarts(...runOf(design(networks), actions))?.text).toBe(isNamed ? sentence : undefined);
-      expect(describeGuessedStarts(...runOf(design(networks, 'reconnect_time = 0s'), actions))).toBeUndefined();
-    }
-  });
-
-  it('is named with its attribute in a saved page', () => {
-    const page = resultReport(...runOf(design(placed), toB), [], { format: 'html', origin: '' });
-    expect(page).toContain(`${sentence} To replace this guess, set reconnect_time.`);
-  });
-});
-
 it('does not count a node that fails later among those to which roles have moved', () => {
-  const { sentence } = describeResult(...runOf(`${head}\n${eight}`, `${failure}; at 5m fail node HV-02`));
+  const sentence = describeMoved(movedRoles(...runOf(`${head}\n${eight}`, `${failure}; at 5m fail node HV-02`)));
   expect(sentence).toMatch(/8 roles moved to HV-0[34] and HV-0[34]\./);
 });
 

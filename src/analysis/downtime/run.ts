@@ -1,0 +1,55 @@
+/** The parts of the downtime in the headline of a run, with what its events say about each. */
+
+import type { Cluster } from '../../model/cluster';
+import { memberOfSubject } from '../../run/applications';
+import type { Setting } from '../../run/causes';
+import { countWhile } from '../../run/columns';
+import { actionBehind, type Run, type TraceEvent } from '../../run/trace';
+import { isTemporary } from '../../run/waits';
+import { isDisrupting } from '../result/reasons';
+import { runSubject } from '../result/subject';
+import { longestPeriod, outageParts, type OutagePart } from './parts';
+import { awaitedEvents, settingsOfPeriod, usesSavedState, type PeriodInRun } from './settings';
+
+/** Returns nothing if the subject stays down, or if a saved run has no reasons. */
+export function partsOfRun(cluster: Cluster, run: Run): readonly OutagePart[] {
+  const affected = runSubject(cluster, run);
+  const member = affected && memberOfSubject(cluster, affected.subject);
+  if (!member || affected.outage_ms === Infinity || affected.outages.every(({ waits }) => waits.length === 0))
+    return [];
+  return outageParts(cluster, run, member, affected.outages);
+}
+
+export interface PartDetails {
+  readonly settings: readonly Setting[];
+  readonly usesSavedState: boolean;
+  readonly waitsForWitness: boolean;
+  readonly waitsForHeartbeats: boolean;
+  /** The action that removed the obstacle, such as a repair. */
+  readonly awaitedAction: TraceEvent | undefined;
+}
+
+function awaitedActionOf({ run, events, from_ms, to_ms }: PeriodInRun): TraceEvent | undefined {
+  return events
+    .filter(({ time_ms }) => time_ms === to_ms)
+    .flatMap(({ id }) => actionBehind(run.events, id) ?? [])
+    .findLast((action) => action.time_ms > from_ms && !isDisrupting(action));
+}
+
+/** Looks at the longest period of a part. */
+export function detailsOfPart(cluster: Cluster, run: Run, part: OutagePart): PartDetails {
+  const longest = longestPeriod(part);
+  const timeAt = (index: number): number => run.events[index]?.time_ms ?? 0;
+  const events = run.events.slice(
+    countWhile(run.events.length, (index) => timeAt(index) < longest.from_ms),
+    countWhile(run.events.length, (index) => timeAt(index) <= longest.to_ms),
+  );
+  const period: PeriodInRun = { ...longest, cluster, run, events };
+  return {
+    settings: settingsOfPeriod(period),
+    usesSavedState: usesSavedState(period),
+    waitsForWitness: awaitedEvents(period, 'witness_arbitrated').length > 0,
+    waitsForHeartbeats: awaitedEvents(period, 'removed').length > 0,
+    awaitedAction: isTemporary(part.why) ? undefined : awaitedActionOf(period),
+  };
+}

@@ -1,0 +1,211 @@
+/** The settings that decide how long a part of a downtime takes. */
+
+import { unitOfMember, type Member } from '../../model/applications';
+import type { Cluster } from '../../model/cluster';
+import { isSqlServer, type Group, type GuestCluster, type Resource } from '../../model/elements';
+import { findGroup, guestModel, guestOf } from '../../model/guest-clusters';
+import { detectionTime, heartbeatBetween, heartbeatScope } from '../../model/heartbeats';
+import { collectionOfKind } from '../../model/kinds';
+import type { Setting } from '../../run/causes';
+import type { EventCode } from '../../run/event-codes';
+import { historyOf } from '../../run/history';
+import { locationOfSubject } from '../../run/subjects';
+import { eventOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { isTemporary, type TemporaryReason } from '../../run/waits';
+import { timings, type RuleId } from '../../simulation/rules';
+import { distinct, present } from '../../util/arrays';
+import { serviceOfMember } from '../failures/applications';
+import { lossFor, settingsBehind } from '../failures/losses';
+import { isSettingStated, settingOf } from '../failures/settings';
+import type { WaitPeriod } from './periods';
+
+/** A period with the events of the run from its first instant to its last. */
+export interface PeriodInRun extends WaitPeriod {
+  readonly cluster: Cluster;
+  readonly run: Run;
+  readonly events: readonly TraceEvent[];
+}
+
+function rolesOf(cluster: Cluster, member: Member): readonly Group[] {
+  const unit = unitOfMember(cluster, member);
+  if (unit?.kind === 'virtual_machine') return present(findGroup(cluster, unit.group));
+  if (unit?.kind === 'guest_cluster') return unit.groups;
+  return unit?.kind === 'group' ? [unit] : [];
+}
+
+function resourcesOf({ cluster, member }: PeriodInRun): readonly Resource[] {
+  return rolesOf(cluster, member).flatMap(({ resources }) => resources);
+}
+
+/** Returns the resources of the member's roles that reach a state after the period has begun. */
+function resourcesReaching(period: PeriodInRun, state: string): readonly Resource[] {
+  const changes = period.events.filter(
+    ({ to, time_ms, subject }) => to === state && time_ms > period.from_ms && subject.kind !== 'group',
+  );
+  const names = new Set(changes.map(({ subject }) => subject.name));
+  return resourcesOf(period).filter(({ name }) => names.has(name));
+}
+
+function guestClusterOf({ cluster, member }: PeriodInRun): GuestCluster | undefined {
+  return member.kind === 'guest_cluster' ? member : guestOf(cluster, rolesOf(cluster, member)[0]);
+}
+
+/** Returns the events with a code that the period has waited for, in the cluster of the member's roles. */
+export function awaitedEvents(period: PeriodInRun, code: EventCode): readonly TraceEvent[] {
+  const guest = guestClusterOf(period)?.name;
+  return period.events.filter(
+    (event) => event.code === code && event.time_ms > period.from_ms && event.subject.cluster === guest,
+  );
+}
+
+/** Checks whether a virtual machine is saved in a period of its move, or restored in one of its start. */
+export function usesSavedState({ member, wait, events }: PeriodInRun): boolean {
+  if (member.kind !== 'virtual_machine') return false;
+  const codes = wait?.why === 'moving' ? ['saving'] : ['restoring', 'restored'];
+  return events.some(({ code, subject }) => subject.name === member.name && codes.includes(code));
+}
+
+/** The pair of nodes with the fastest heartbeat notices a loss first. */
+function heartbeatSettings(period: PeriodInRun): readonly Setting[] {
+  const { cluster, run } = period;
+  const removals = awaitedEvents(period, 'removed');
+  const last = removals.at(-1);
+  if (!last) return [];
+  const state = historyOf(run).at(last.id);
+  const guest = guestClusterOf(period);
+  const hostOf = (machine: Resource) =>
+    cluster.nodes.get(
+      String(locationOfSubject(cluster, state, { kind: 'resource', name: machine.name })).toLowerCase(),
+    );
+  const own = guest ? guestModel(cluster, guest, () => true, hostOf) : cluster;
+  const lost = own.nodes.all.filter(({ name }) => removals.some(({ subject }) => subject.name === name));
+  const remaining = own.nodes.all.filter(
+    (node) => !lost.includes(node) && (guest !== undefined || state.get('node', node.name, 'state') !== 'down'),
+  );
+  const [fastest] = lost
+    .flatMap((node) =>
+      remaining.map((other) => ({
+        scope: heartbeatScope(own, node, other),
+        ms: detectionTime(heartbeatBetween(own, node, other)),
+      })),
+    )
+    .sort((left, right) => left.ms - right.ms);
+  if (!fastest) return [];
+  const holder = guest ?? ({ kind: 'cluster', name: cluster.name } as const);
+  const further = [settingOf(holder, `${fastest.scope}_delay`), settingOf(holder, 'regroup_time')];
+  return [
+    settingOf(holder, `${fastest.scope}_threshold`),
+    ...further.filter((setting) => isSettingStated(cluster, setting)),
+  ];
+}
+
+/** Held requests end with the timeout of a storage path, a health check, or missed heartbeats. */
+function timeoutSettings(period: PeriodInRun): readonly Setting[] {
+  const { events, from_ms } = period;
+  const endedBy = (rule: RuleId, some: readonly TraceEvent[]): TraceEvent | undefined =>
+    some.find(({ time_ms, details }) => time_ms > from_ms && details?.rule === rule);
+  const timeout = endedBy('held-io', events);
+  if (timeout) return [settingOf(timeout.subject, 'path_timeout')];
+  const names = resourcesOf(period).map(({ name }) => name);
+  const ofResources = events.filter(({ subject }) => names.includes(subject.name));
+  const check = endedBy('polls-from-online', ofResources);
+  return check ? [settingOf(check.subject, 'looks_alive_poll_interval')] : heartbeatSettings(period);
+}
+
+export function resiliencySetting(cluster: Cluster, role: Group | undefined): Setting {
+  return role?.values.resiliency_period === undefined
+    ? settingOf({ kind: 'cluster', name: cluster.name }, 'resiliency_default_period')
+    : settingOf(role, 'resiliency_period');
+}
+
+function settingOfResource({ name }: Pick<Resource, 'name'>, attribute: string): Setting {
+  return { kind: 'resource', name, attribute };
+}
+
+/** Names the slowest start. The default for SQL Server is far too short, so it is named even if it is not the slowest. */
+function startSettings(period: PeriodInRun): readonly Setting[] {
+  const { cluster, member } = period;
+  if (member.kind === 'workload') return [settingOf(member, 'online_time')];
+  if (member.kind === 'virtual_machine' && usesSavedState(period)) return [settingOf(member, 'memory')];
+  const started = resourcesReaching(period, 'online');
+  const databases = started.filter(isSqlServer);
+  const [slowest] = [...databases, ...started].sort(
+    (left, right) => right.values.online_time - left.values.online_time,
+  );
+  if (member.kind === 'virtual_machine' && member.values.boot_time >= (slowest?.values.online_time ?? 0))
+    return [settingOf(member, 'boot_time')];
+  const guessed = databases.find((database) => !isSettingStated(cluster, settingOfResource(database, 'online_time')));
+  return distinct([...present(slowest), ...present(guessed)]).map((resource) =>
+    settingOfResource(resource, 'online_time'),
+  );
+}
+
+function stopSettings(period: PeriodInRun): readonly Setting[] {
+  const { member } = period;
+  const stopped = resourcesReaching(period, 'offline');
+  if (member.kind === 'virtual_machine' && stopped.includes(member)) {
+    const isCalculated = member.values.offline_time === undefined && usesSavedState(period);
+    return [settingOf(member, isCalculated ? 'memory' : 'offline_time')];
+  }
+  const [slowest] = stopped.toSorted(
+    (left, right) => (right.values.offline_time ?? 0) - (left.values.offline_time ?? 0),
+  );
+  return present(slowest).map((resource) => settingOfResource(resource, 'offline_time'));
+}
+
+function reconnectSettings(period: PeriodInRun): readonly Setting[] {
+  const timeOf = ({ values }: Resource): number => ('reconnect_time' in values ? values.reconnect_time : 0);
+  const [slowest] = resourcesOf(period).toSorted((left, right) => timeOf(right) - timeOf(left));
+  return present(slowest).map((resource) => settingOfResource(resource, 'reconnect_time'));
+}
+
+/** The times of the other temporary reasons are fixed. */
+const settingsByReason: Readonly<Partial<Record<TemporaryReason, (period: PeriodInRun) => readonly Setting[]>>> = {
+  detection: heartbeatSettings,
+  held_io: timeoutSettings,
+  unmonitored: ({ cluster, member }) => [resiliencySetting(cluster, rolesOf(cluster, member)[0])],
+  moving: stopSettings,
+  starting: startSettings,
+  reconnect: reconnectSettings,
+  start_order: ({ cluster, member }) =>
+    rolesOf(cluster, member)
+      .filter(({ values }) => values.starts_after?.length)
+      .map((role) => settingOf(role, 'starts_after')),
+  retry: ({ wait }) => (wait?.names ?? []).map((name) => settingOfResource({ name }, 'retry_period_on_failure')),
+};
+
+/** Returns the boot time of a node, server or switch whose start ends the period. */
+function bootSettings({ cluster, run, events, to_ms }: PeriodInRun): readonly Setting[] {
+  const startedAt = ({ kind, name }: Subject): number | undefined => {
+    if (kind !== 'node' && kind !== 'server' && kind !== 'switch') return undefined;
+    const stated_ms = collectionOfKind(cluster, kind).get(name.toLowerCase())?.values.boot_time ?? 0;
+    return to_ms - (stated_ms > 0 ? stated_ms : timings.restart);
+  };
+  for (const event of events.filter(({ time_ms, code }) => time_ms === to_ms && code !== 'removed')) {
+    const cause = eventOf(run.events, event.cause ?? 0);
+    const booted = cause && [cause, event].find(({ subject }) => startedAt(subject) === cause.time_ms);
+    if (booted) return [settingOf(booted.subject, 'boot_time')];
+  }
+  return [];
+}
+
+function obstacleSettings({ cluster, member, wait }: PeriodInRun): readonly Setting[] {
+  if (member.kind === 'workload' && wait?.why === 'failed' && !member.values.monitored)
+    return [settingOf(member, 'monitored')];
+  const service = serviceOfMember(cluster, member);
+  if (!service || !wait) return [];
+  const ofCauses = settingsBehind([lossFor(member.kind === 'group' ? { ...service, group: member } : service, wait)]);
+  if (ofCauses.length > 0) return ofCauses;
+  if (wait.why === 'preempted' && service.group) return [settingOf(service.group, 'priority')];
+  if (wait.why === 'memory' && service.machine) return [settingOf(service.machine, 'memory')];
+  return member.kind === 'nlb_cluster' ? [settingOf(member, 'minimum')] : [];
+}
+
+export function settingsOfPeriod(period: PeriodInRun): readonly Setting[] {
+  const why = period.wait?.why;
+  if (why && isTemporary(why)) return settingsByReason[why]?.(period) ?? [];
+  const settings = [...obstacleSettings(period).slice(0, 2), ...bootSettings(period)];
+  if (settings.length > 0) return settings;
+  // A loss on one node lasts until the cluster notices it.
+  return timeoutSettings({ ...period, events: period.events.filter(({ time_ms }) => time_ms === period.to_ms) });
+}
