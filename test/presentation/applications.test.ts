@@ -14,6 +14,7 @@ import { resultToJson } from '../../src/interchange/run-json';
 import { maintenanceText } from '../../src/presentation/maintenance/text';
 import { simulateSingleFaults } from '../../src/presentation/overview';
 import { describeApplicationsAt } from '../../src/presentation/result/applications';
+import { downtimeRows } from '../../src/presentation/downtime/rows';
 import { describeResult } from '../../src/presentation/result/headline';
 import { timelineRows } from '../../src/presentation/timeline/rows';
 import { describePhases } from '../../src/presentation/timeline/story';
@@ -37,12 +38,12 @@ const labPause = 'at 0s fail server Lab;at 10m repair server Lab';
 describe('applications in a run', () => {
   // prettier-ignore
   it.each([
-    ['at 0s fail node C', clinic, 'green', 'Records is back after 8 min 41 s', 'Records waited for SQL.'],
+    ['at 0s fail node C', clinic, 'green', 'Records is back after 8 min 41 s', 'SQL starts'],
     ['at 0s fail node A', clinic, 'green', 'Records keeps running', 'FE1 is back after 5 min 41 s.'],
-    ['at 0s fail node C', withOff, 'green', 'Records is back after 8 min 41 s', 'Records waited for SQL.'],
-    ['at 0s fail node C', `${clinic}application Web { needs = SQL }`, 'green', 'Records and Web are back after 8 min 41 s', 'waited for SQL.'],
-    ['at 0s fail node C', withWeb, 'green', 'Records and Web are back after outages of up to 8 min 41 s', 'Records waited for SQL.'],
-    [bothCrash, clinic, 'green', 'Records is back after 40.5 s', 'Records waited for FE1.'],
+    ['at 0s fail node C', withOff, 'green', 'Records is back after 8 min 41 s', 'SQL starts'],
+    ['at 0s fail node C', `${clinic}application Web { needs = SQL }`, 'green', 'Records and Web are back after 8 min 41 s', 'SQL starts'],
+    ['at 0s fail node C', withWeb, 'green', 'Records and Web are back after outages of up to 8 min 41 s', 'SQL starts'],
+    [bothCrash, clinic, 'green', 'Records is back after 40.5 s', 'FE1 starts'],
     ['at 0s fail server Lab', clinic, 'green', 'No outage', 'Every role kept running.'],
     ['at 0s fail server Lab', withLab, 'red', 'Tests stays down', 'It lacks Lab.'],
     ['at 0s fail disk One', clinic, 'red', 'Records keeps running, but FE1 stays down', 'Disk One is unavailable.'],
@@ -54,7 +55,9 @@ describe('applications in a run', () => {
     const [cluster, run] = runOf(design, statements);
     const words = describeResult(cluster, run, findRecovery(cluster, run));
     expect(words).toMatchObject({ mark, headline });
-    expect(words.sentence).toContain(sentence);
+    const downtime = downtimeRows(cluster, run);
+    expect([words.sentence, ...downtime.rows.map(({ title }) => title)].join()).toContain(sentence);
+    expect(downtimeRows(cluster, replayedRun(savedTrace(cluster, run, ''), cluster, true))).toEqual(downtime);
     expect(describeResult(cluster, replayedRun(savedTrace(cluster, run, ''), cluster, true))).toEqual(describeResult(cluster, run));
   });
 

@@ -22,12 +22,10 @@ const [fail, unplug] = ['0s fail node HV-01', '0s disconnect node HV-01 from net
 describe('the sentence of a result', () => {
   // prettier-ignore
   it.each([
-    ['A and B moved to HV-02.', head + role('A') + role('B'), [fail]],
-    ['3 roles moved to HV-02.', head + role('A') + role('B') + role('C'), [fail]],
+    ['A and B moved to HV-02.', head + role('A') + role('B'), [fail, '1h fail resource B-Service permanently']],
     ['3 roles moved to HV-02.', head + role('A') + role('B') + role('C'), [fail, '1h fail resource C-Service permanently']],
     ['Every role kept running. V moved to HV-02.', head + machineGroup({ name: 'V', group: 'owner = HV-01  priority = high' }), ['0s drain node HV-01']],
-    ['Shop waited for V (in the longest of 2 outages).', failback, [fail, '1h repair node HV-01']],
-    ['V moved to HV-02; A moved and returned.', failback, [fail, '1h repair node HV-01']],
+    ['V moved to HV-02; A moved and returned.', failback, [fail, '1h repair node HV-01', '2h offline group A']],
     ['No other node can confirm that the remaining client network works: the cluster also counts L1 on HV-01 as failed.', subnets, ['0s fail network L2']],
     ['Network L1 is unavailable on HV-01, and the restart_action of I allows no failover.', address('restart_action = restart'), [unplug]],
     ['No remaining possible owner has the network.', address('restart_action = restart'), ['0s fail network L1']],

@@ -13,6 +13,7 @@ const failover = ['0s fail node LAB-02'];
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const textsOf = (page: Page, selector: string) => page.locator(selector).allInnerTexts();
 const stepOf = (page: Page) => page.locator('.headline').getAttribute('data-step');
+const isResult = async (page: Page) => (await page.locator('.result').count()) > 0;
 const positionOf = async (page: Page) => [
   await stepOf(page),
   await page.locator('.headline').getAttribute('data-time'),
@@ -20,7 +21,7 @@ const positionOf = async (page: Page) => [
 
 /** Goes to the next phase; false at the end. */
 async function next(page: Page): Promise<boolean> {
-  if ((await page.locator('.result').count()) > 0) return false;
+  if (await isResult(page)) return false;
   const before = await positionOf(page);
   await button(page, 'Next').click();
   await expect.poll(() => positionOf(page)).not.toEqual(before);
@@ -99,7 +100,8 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
       const page = await open(exampleText(name), { size: [width, height], faults });
       do {
         expect(await page.locator('[data-id^="node:"]').count()).toBe(nodes.length);
-        expect(await outOfView(page)).toEqual([]);
+        // In the result, the downtime and the best remedy come first.
+        if (!(await isResult(page))) expect(await outOfView(page)).toEqual([]);
         expect(await unreadable(page)).toEqual([]);
       } while (await next(page));
     });
@@ -117,12 +119,33 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
     const labels: string[] = [];
     do {
       labels.push(...(await textsOf(page, '.current .phase-label')));
-      expect(await places()).toEqual(first);
+      const moved = (await isResult(page)) ? 1 : 0;
+      expect((await places()).slice(moved)).toEqual(first.slice(moved));
     } while (await next(page));
     expect(labels).toEqual(['Fails', 'Detected', 'Waits', 'Fails over', 'Available']);
     expect((await textsOf(page, '.outage')).join(', ')).toMatch(/^\d min[^,]*, \d min[^,]*$/);
-    await button(page, 'Set boot_time').click();
+    await button(page, 'boot_time (guessed)').click();
     expect(await lastOf(page, 'place')).toMatchObject({ type: 'place' });
+  });
+
+  it.each([
+    ['green', lab, failover, 3],
+    [
+      'red',
+      exampleText('node-in-reserve').replace('"RESERVE" { memory = 64GB', '"RESERVE" { memory = 32GB'),
+      ['0s fail node WARD-1'],
+      0,
+    ],
+  ])('begins a %s result with its parts and its best remedy', async (_, design, faults, parts) => {
+    const page = await open(design, { faults, size: [460, 600] });
+    await page.locator('.phases button').last().click();
+    await page.locator('.remedies.best li').waitFor();
+    expect(await page.locator('.downtime li').count()).toBe(parts);
+    const topOf = async (selector: string) => (await page.locator(selector).boundingBox())?.y ?? NaN;
+    expect(await topOf('.result-summary')).toBeGreaterThanOrEqual(await topOf('main > .scroller'));
+    expect(await topOf('.remedies.best')).toBeLessThan(await topOf('.drawing'));
+    expect(await topOf('.drawing')).toBeLessThan(await topOf('.stepper'));
+    expect(await accessibilityProblems(page)).toEqual([]);
   });
 
   it.each([540, 1100])('opens the first decision of the failover in %d px', async (width) => {

@@ -110,11 +110,12 @@ export function leadWithApplications(
   );
 
   const who = names.length === 1 && but + loss === '' ? 'It' : names[0];
-  const isSameLength = affected[0]?.outage_ms === longest?.outage_ms;
+  // The parts of its downtime follow, so a second time would be mistaken for theirs.
+  const isBack = longest !== undefined && !isDown;
   // The reservation names one service and counts more; the headline of the services names up to two.
   const addsNothing = isRed
     ? but !== '' && isClusterRunning && !recovery && down.length !== 2
-    : affected.length === 0 || isSameLength || reservation !== undefined;
+    : affected.length === 0 || isBack || reservation !== undefined;
   const sentences = [
     isDown && `${who ?? ''} ${describeOutageReason(run, longest, reasonOf(longest))}.`,
     !addsNothing && `${services.headline}.`,

@@ -4,6 +4,7 @@ import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { formatRounded } from '../../../src/model/duration';
 import { describeMissingAddressesIn } from '../../../src/presentation/recovery/left-down';
 import { writeRunbook } from '../../../src/presentation/report/report';
+import { downtimeRows } from '../../../src/presentation/downtime/rows';
 import { describeResult } from '../../../src/presentation/result/headline';
 import { recoveryView } from '../../../src/presentation/result/recovery';
 import { describePhases } from '../../../src/presentation/timeline/story';
@@ -180,20 +181,12 @@ describe('the words for an outage with replicas', () => {
   const synchronous = replicaDesign({ replica: '' });
 
   it.each([
-    [
-      synchronous,
-      'at 0s fail storage NorthSAN',
-      'It waited for the replica of its disk to take over. ERP moved to S1.',
-    ],
-    [
-      synchronous,
-      'at 0s fail site North',
-      'For 4 min of that, the cluster waited in case N1 came back. ERP moved to S1.',
-    ],
+    [synchronous, 'at 0s fail storage NorthSAN', 'ERP waits for the replica of disk'],
+    [synchronous, 'at 0s fail site North', 'Resiliency period'],
     [
       replicaDesign(),
       'at 0s fail site North; at 2h repair site North',
-      'It waited until “repair site North”, then came back on S1.',
+      'ERP has no replica that takes over by itself until “repair site North”',
     ],
     [
       witnessIn('London', databaseDesign()).replace('owner = DB1', 'owner = DR'),
@@ -201,7 +194,9 @@ describe('the words for an outage with replicas', () => {
       'No replica can take over by itself: the primary is asynchronous.',
     ],
   ])('%#: agree with the events', (design, actions, sentence) => {
-    expect(describeResult(...runOf(design, actions)).sentence).toBe(sentence);
+    const simulated = runOf(design, actions);
+    const titles = downtimeRows(...simulated).rows.map(({ title }) => title);
+    expect([describeResult(...simulated).sentence, ...titles].join()).toContain(sentence);
   });
 });
 
