@@ -1,4 +1,4 @@
-/** The remedies of a red answer, and the requests of the planning pages for them. */
+/** The remedies of an answer, and the requests of the planning pages for them. */
 import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { PlannedFile } from './files';
 
@@ -9,9 +9,11 @@ export interface RemedyView {
   readonly then: string;
   /** The mark of that headline. */
   readonly mark: 'green' | 'amber' | 'red' | 'none';
+  /** What improves, if the headline stays the same. It is shown instead of `then`. */
+  readonly gain?: string | undefined;
   /** Whom it helps if that is not all, and its price; can be empty. */
   readonly remark: string;
-  /** Whether the answer is no longer red. */
+  /** Whether the answer is then not red. */
   readonly passes: boolean;
   /** It is not an improvement, but a fact whose absence leaves a run untested. */
   readonly isFact?: true;

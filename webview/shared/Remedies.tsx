@@ -33,7 +33,7 @@ export function RemedyRows({ remedies, onShow, onApply }: RemedyRowsProps): VNod
   return (
     <ul class="remedy-rows">
       {remedies.map((remedy) => {
-        const { title, then, mark, remark, isFact } = remedy;
+        const { title, then, gain, mark, remark, isFact } = remedy;
         const verb = isFact ? 'Add' : 'Apply';
         return (
           <li key={title}>
@@ -41,7 +41,7 @@ export function RemedyRows({ remedies, onShow, onApply }: RemedyRowsProps): VNod
               <b>{title}</b>
               <p class="quiet">
                 <Mark mark={mark} />
-                {withUnbrokenFigures(paragraph('Then:', then, remark))}{' '}
+                {withUnbrokenFigures(paragraph('Then:', gain ?? then, remark))}{' '}
                 <LinkButton onClick={() => onShow(remedy)}>Show Change</LinkButton>
               </p>
             </div>

@@ -4,14 +4,17 @@ import { softerAffinity } from './affinity';
 import { anotherNode, largerNodes, smallerMachines } from './capacity';
 import { addedAddresses, addedDevices, addedNetworks, addedStoragePaths } from './connections';
 import type { RemedyContext, RemedyKind } from './context';
-import { betterCopies, fasterRecovery } from './copies';
+import { betterCopies, fasterReconnect, fasterRecovery } from './copies';
 import { addedControllers } from './domain';
 import { correctionsOfCauses, fixesOfFindings, highAvailability } from './fixes';
+import { higherGuestThresholds, higherHeartbeatThresholds } from './heartbeats';
 import { addPossibleOwner, moveOtherGroup, preferOtherOwner } from './owners';
+import { milderQuarantine } from './quarantine';
 import { editKey, type Remedy, remedyCosts } from './remedy';
 import { addedDiskReplicas, fasterReplicas } from './replicas';
 import { saferResiliency } from './resiliency';
 import {
+  disableFailback,
   enableRestart,
   liveMovesFirst,
   processorCompatibility,
@@ -20,8 +23,6 @@ import {
 } from './settings';
 import { startApart } from './start-apart';
 import { addedWitness, guestWitnesses, witnessElsewhere } from './witnesses';
-
-const shorteningKinds: readonly RemedyKind[] = [shorterPeriod, guestWitnesses];
 
 /** Of two changes with the same cost, the earlier one is offered first. */
 const allKinds: readonly RemedyKind[] = [
@@ -37,7 +38,13 @@ const allKinds: readonly RemedyKind[] = [
   witnessElsewhere,
   fasterReplicas,
   startApart,
-  ...shorteningKinds,
+  higherHeartbeatThresholds,
+  higherGuestThresholds,
+  disableFailback,
+  milderQuarantine,
+  shorterPeriod,
+  guestWitnesses,
+  fasterReconnect,
   addedControllers,
   betterCopies,
   fasterRecovery,
@@ -57,8 +64,9 @@ const allKinds: readonly RemedyKind[] = [
 
 /** Returns the changes to try, the cheapest first. */
 export function candidateRemedies(context: RemedyContext): readonly Remedy[] {
-  const kinds = context.isOnlySlow ? shorteningKinds : allKinds;
-  const all = kinds.flatMap((kind) => kind(context)).filter(({ edits }) => edits.length > 0);
+  const all = allKinds
+    .flatMap((kind) => kind(context))
+    .filter(({ edits, cost }) => edits.length > 0 && (cost === 'setting' || !context.isOnlySlow));
   return unique(all, ({ edits }) => edits.map(editKey)).toSorted(
     (left, right) => remedyCosts.indexOf(left.cost) - remedyCosts.indexOf(right.cost),
   );

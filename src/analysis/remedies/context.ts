@@ -4,6 +4,7 @@ import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { ClusterNode, Group } from '../../model/elements';
+import { memberOutagesIn } from '../../run/applications';
 import { candidatesOf } from '../../run/placements';
 import { findSubject } from '../../run/subjects';
 import type { Candidate, Rejection, Run, Subject } from '../../run/trace';
@@ -26,7 +27,7 @@ export interface Failures {
   readonly missed?: readonly SomeResults[];
   /** A drain lacks memory that live moves before it would free. */
   readonly movesHelp?: boolean;
-  /** Nothing has gone wrong, but an outage could be shorter. */
+  /** Nothing has gone wrong, but an outage could be shorter. That is only worth a setting. */
   readonly isOnlySlow?: boolean;
 }
 
@@ -44,6 +45,8 @@ export interface RemedyContext extends Failures {
   /** The findings that need no simulation. */
   readonly findings: () => readonly Finding[];
   readonly affected: readonly AffectedGroup[];
+  /** Also the groups of guest clusters that have an outage. Their nodes are not those of `cluster`. */
+  readonly affectedWithGuests: readonly AffectedGroup[];
 }
 
 /** Returns all changes of one kind that are worth trying, the most promising first. */
@@ -84,14 +87,24 @@ function affectedGroupsOf(cluster: Cluster, { run, outcome }: FailedRun): readon
   return groups.map((group) => ({ group, run, candidates: placements.get(group.name) ?? [] }));
 }
 
+function affectedGuestGroupsOf(cluster: Cluster, { run }: FailedRun): readonly AffectedGroup[] {
+  const placements = lazy(() => failedPlacements(run));
+  return cluster.guestClusters.all
+    .flatMap(({ groups }) => groups)
+    .filter((group) => memberOutagesIn(cluster, run)(group).length > 0)
+    .map((group) => ({ group, run, candidates: placements().get(group.name) ?? [] }));
+}
+
 export function remedyContext(design: Design, failures: Failures): RemedyContext {
   const { cluster } = design;
+  const affected = failures.runs.flatMap((failed) => affectedGroupsOf(cluster, failed));
   return {
     ...failures,
     design,
     cluster,
     findings: lazy(() => checkDesign(design)),
-    affected: failures.runs.flatMap((failed) => affectedGroupsOf(cluster, failed)),
+    affected,
+    affectedWithGuests: [...affected, ...failures.runs.flatMap((failed) => affectedGuestGroupsOf(cluster, failed))],
   };
 }
 

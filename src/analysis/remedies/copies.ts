@@ -178,13 +178,16 @@ function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataHolder
   return [{ ...remedy(title, price, edits), cost: kind === 'backup' ? kind : 'hardware', series: kind }];
 }
 
-/** Lets clients find the network names that a holder needs within a time, after these have changed their subnet. */
-function fasterClients(cluster: Cluster, holder: TargetResult['holder'], limit_ms: number): readonly Remedy[] {
-  const roles = distinct(
+function rolesBehind(cluster: Cluster, holder: TargetResult['holder']): readonly Group[] {
+  return distinct(
     [...membersBehind(cluster, holder)].flatMap((member) =>
       member.kind === 'virtual_machine' || member.kind === 'group' ? present(roleOfOwner(cluster, member)) : [],
     ),
   );
+}
+
+/** Lets clients find the network names of some roles within a time, after these have changed their subnet. */
+function fasterClients(roles: readonly Group[], limit_ms: number): readonly Remedy[] {
   const changeOf = (some: readonly Group[], time_ms: number, title: (names: string) => string, price: string) => {
     const names = some
       .flatMap(({ resources }) => resources)
@@ -211,6 +214,13 @@ function fasterClients(cluster: Cluster, holder: TargetResult['holder'], limit_m
   ];
 }
 
+/** The same without a target that says how fast is enough. */
+export const fasterReconnect: RemedyKind = ({ missed, runs, affectedWithGuests }) => {
+  const waits = runs.flatMap(({ run }) => run.outages).flatMap((outage) => outage.waits);
+  if (missed || !waits.some(({ why }) => why === 'reconnect')) return [];
+  return fasterClients(distinct(affectedWithGuests.map(({ group }) => group)), 5 * m);
+};
+
 /** States a better figure for one term of the downtime, shorter by all that is too much. */
 function shorterParts(
   cluster: Cluster,
@@ -232,7 +242,7 @@ function shorterParts(
       const cost = kind === 'repair' ? 'faster_repair' : 'faster_recovery';
       return [{ ...remedy(`${what} within ${formatDuration(time)}`, price, edits), cost, series: kind }];
     };
-    if (kind === 'reconnect') return fasterClients(cluster, holder, ms - excess);
+    if (kind === 'reconnect') return fasterClients(rolesBehind(cluster, holder), ms - excess);
     if (kind === 'reaction')
       return within(cluster.settings, 'reaction_time', 'React', 'Somebody has to be on call at all hours.');
     if (kind === 'repair' && fault)

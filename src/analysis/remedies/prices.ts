@@ -24,7 +24,10 @@ export const attributePrices = {
   configuration: plainSetting,
   depends_on: { cost: 'setting', mustStay: true },
   dynamic_quorum: plainSetting,
-  failover_threshold: plainSetting,
+  failover_threshold: {
+    cost: 'setting',
+    price: 'A role that fails on every node then moves more often before it stays failed.',
+  },
   monitored: plainSetting,
   node_weight: plainSetting,
   physical_disk: plainSetting,

@@ -1,4 +1,4 @@
-/** A remedy is a change of a design that might turn a red answer green. */
+/** A remedy is a change of a design that might improve an answer. */
 import type { Edit } from '../../language/declaration';
 import { distinct, present, unique } from '../../util/arrays';
 import { formatCount, paragraph } from '../../util/text';

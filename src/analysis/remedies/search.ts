@@ -10,6 +10,7 @@ import { candidateRemedies } from './candidates';
 import { ChangeTester } from './change-tester';
 import { type Failures, remedyContext } from './context';
 import { keepsServices } from './harm';
+import { changedProblems, type Problems } from './problems';
 import { joinLabels, type Remedy, type RemedyLabel } from './remedy';
 
 export interface RemedyTrial<Answer> {
@@ -17,8 +18,11 @@ export interface RemedyTrial<Answer> {
   readonly calculate: (cluster: Cluster) => Work<Answer | undefined>;
   /** Checks whether an answer is not red. */
   readonly passes: (answer: Answer) => boolean;
-  /** Counts what is wrong in an answer, the gravest first. */
-  readonly problemsOf: (answer: Answer) => readonly number[];
+  /** Checks whether nothing is left to solve in an answer. By default, it is enough that it passes. */
+  readonly isSolved?: (answer: Answer) => boolean;
+  readonly problemsOf: (answer: Answer) => Problems;
+  /** Checks whether a better answer is worth a change. By default, every gain is. */
+  readonly isWorthwhile?: (before: Answer, after: Answer) => boolean;
   /** Names the services and applications that make an answer red, or whose result is unknown. */
   readonly failingNames: (answer: Answer) => readonly string[];
   readonly failuresOf: (cluster: Cluster, answer: Answer) => Failures;
@@ -56,6 +60,8 @@ const acceptedKinds = ['link'] as const;
 
 class Search<Answer> {
   readonly #tester: ChangeTester;
+  /** If not, no change counts as passing, and the largest gain comes first. */
+  readonly #needsSolution: boolean;
   #progress: Progress = { done: 0, total: 1 };
 
   constructor(
@@ -63,6 +69,7 @@ class Search<Answer> {
     readonly trial: RemedyTrial<Answer>,
   ) {
     this.#tester = new ChangeTester(today.design);
+    this.#needsSolution = !this.#isSolved(today.answer);
   }
 
   *run(): RemedySearch<TestedRemedy<Answer>> {
@@ -71,7 +78,8 @@ class Search<Answer> {
     for (const change of (helping ?? []).toSorted((left, right) => this.#compare(left.answer, right.answer))) {
       const tested = hasRoomFor(change.remedy, partial) ? yield* this.#testForHarm(change) : undefined;
       if (!tested) continue;
-      if (partial.length === 0 && !(yield* this.#offerPassing(tested, tested.remedy))) return;
+      const triesSecond = this.#needsSolution && partial.length === 0;
+      if (triesSecond && !(yield* this.#offerPassing(tested, tested.remedy))) return;
       partial.push(tested);
       yield { ...this.#progress, found: tested };
     }
@@ -94,7 +102,7 @@ class Search<Answer> {
       if (!hasRoomFor(candidate, passing)) continue;
       const change = yield* mapProgress(this.#smallestOf(base, candidate), () => this.#progress);
       if (!change || !hasRoomFor(change.remedy, passing)) continue;
-      if (!this.trial.passes(change.answer)) {
+      if (!this.#needsSolution || !this.#isSolved(change.answer)) {
         helping.push(change);
         continue;
       }
@@ -124,13 +132,14 @@ class Search<Answer> {
 
   /** Returns undefined unless the change makes the answer better. */
   *#tryChange(base: AnsweredDesign<Answer>, remedy: Remedy): Work<TriedChange<Answer> | undefined> {
-    const { calculate, hasDrawback, mayHelp } = this.trial;
+    const { calculate, hasDrawback, isWorthwhile, mayHelp } = this.trial;
     yield this.#progress;
     const design = this.#tester.apply(inLineBreaksOf(base.design, remedy.edits), base.design);
     if (!keepsServices(base.design.cluster, design.cluster)) return undefined;
     if (mayHelp && !(yield* mayHelp(base.answer, design.cluster))) return undefined;
     const answer = yield* calculate(design.cluster);
     if (!answer || this.#compare(answer, base.answer) >= 0 || hasDrawback(base.answer, answer)) return undefined;
+    if (isWorthwhile && !isWorthwhile(base.answer, answer)) return undefined;
     return this.#tester.hasNewErrors(design) ? undefined : { remedy, design, answer };
   }
 
@@ -139,11 +148,15 @@ class Search<Answer> {
     return harmed && { ...change, harmed };
   }
 
+  #isSolved(answer: Answer): boolean {
+    const { passes, isSolved = passes } = this.trial;
+    return isSolved(answer);
+  }
+
   /** Orders answers, the best first. */
   #compare(left: Answer, right: Answer): number {
-    const ofRight = this.trial.problemsOf(right);
-    const differences = this.trial.problemsOf(left).map((count, index) => count - (ofRight[index] ?? 0));
-    return differences.find((difference) => difference !== 0) ?? 0;
+    const [gravest] = changedProblems(this.trial.problemsOf(left), this.trial.problemsOf(right));
+    return gravest ? gravest.before - gravest.after : 0;
   }
 }
 

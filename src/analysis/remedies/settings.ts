@@ -1,4 +1,5 @@
-/** Remedies that change a setting: restart policies, processor compatibility, live moves or the resiliency period. */
+/** Remedies that change a setting: failover policies, processor compatibility, live moves or the resiliency period. */
+import { withValues } from '../../checks/edits/new-blocks';
 import { setAttribute } from '../../checks/edits/text';
 import { writeDuration } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
@@ -8,28 +9,50 @@ import { machinesOf } from '../../model/owners';
 import type { Run } from '../../run/trace';
 import { distinct, present } from '../../util/arrays';
 import { countOf, formatList, formatSome } from '../../util/text';
-import { nodesRejectedBy, type RemedyContext, type RemedyKind } from './context';
+import type { AffectedGroup, RemedyContext, RemedyKind } from './context';
 import { attributePrices } from './prices';
 import { aloneAndTogether, type Remedy } from './remedy';
 
-/** The failover threshold to try for a group that reached its own. It is one more than most runs needed. */
-const moreFailovers = 5;
+const failoverThresholds = [5, 10, 20, 100];
 
 /** Lets a group fail over more often before it is left failed. */
-export const raiseFailoverThreshold: RemedyKind = ({ cluster, affected }) => {
-  const changes = affected
-    .filter((role) => nodesRejectedBy(cluster, role, 'threshold').length > 0)
-    .map(({ group }): Remedy => ({
-      title: `Allow ${group.name} to fail over ${moreFailovers} times per failover period`,
-      cost: 'setting',
-      edits: [setAttribute(group, 'failover_threshold', String(moreFailovers))],
+export const raiseFailoverThreshold: RemedyKind = ({ affectedWithGuests }) => {
+  const refused = affectedWithGuests.filter(({ candidates }) =>
+    candidates.some(({ rejected_by }) => rejected_by === 'threshold'),
+  );
+  return failoverThresholds.flatMap((threshold) => {
+    const changes = refused.map(({ group }): Remedy => ({
+      title: `Allow ${group.name} to fail over ${threshold} times per failover period`,
+      ...attributePrices.failover_threshold,
+      edits: [setAttribute(group, 'failover_threshold', String(threshold))],
     }));
-  return aloneAndTogether('failover_threshold', changes);
+    return aloneAndTogether('failover_threshold', changes);
+  });
+};
+
+/** A group that has failed back was placed at least twice. */
+function mayHaveFailedBack({ group, run }: AffectedGroup): boolean {
+  if (!group.values.auto_failback) return false;
+  return run.events.filter(({ code, subject }) => code === 'placed' && subject.name === group.name).length > 1;
+}
+
+export const disableFailback: RemedyKind = ({ affectedWithGuests }) => {
+  const changes = affectedWithGuests.filter(mayHaveFailedBack).map(({ group }): Remedy => ({
+    title: `Turn off failback for ${group.name}`,
+    cost: 'setting',
+    price: 'After a failover, a role then stays where it is until you move it back.',
+    edits: withValues(group, {
+      auto_failback: 'false',
+      failback_window_start: undefined,
+      failback_window_end: undefined,
+    }),
+  }));
+  return aloneAndTogether('auto_failback', changes);
 };
 
 /** Lets a resource restart, and its group fail over, if its policy does nothing after a failure. */
-export const enableRestart: RemedyKind = ({ affected }) => {
-  const changes = affected
+export const enableRestart: RemedyKind = ({ affectedWithGuests }) => {
+  const changes = affectedWithGuests
     .flatMap(({ group }) => group.resources)
     .filter(({ values, isImplied }) => values.restart_action !== 'restart_and_fail_over' && isImplied !== true)
     .map((resource): Remedy => ({

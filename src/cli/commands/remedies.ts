@@ -1,8 +1,13 @@
 /** `--remedies` and `--apply`, for all commands whose answer can have remedies. */
 import type { Design } from '../../model/design';
 import { type Printout, variants } from '../../presentation/printout';
-import { describeNoRemedy, type OfferSearch, type RemedyOffer } from '../../presentation/remedies/offers';
-import { remediesText } from '../../presentation/remedies/text';
+import {
+  describeNoRemedy,
+  isTooLargeForRemedies,
+  type OfferSearch,
+  type RemedyOffer,
+} from '../../presentation/remedies/offers';
+import { bestRemedyText, howToAskForRemedies, remediesText } from '../../presentation/remedies/text';
 import type { RemedyView } from '../../protocol/remedies';
 import { paragraph } from '../../util/text';
 import { type CommandOutcome, type OnProgress, type RemedyOptions, UsageError } from '../call';
@@ -17,8 +22,8 @@ export function checkRemedyOptions({ file, apply, write }: RemedyCall): void {
   refuseStandardInput([file], '--write');
 }
 
-function remedyJson({ title, then, mark, passes, remark }: RemedyView): object {
-  return { title, then, mark, passes, remark };
+function remedyJson({ title, then, gain, mark, passes, remark }: RemedyView): object {
+  return { title, then, mark, passes, remark: paragraph(gain, remark) };
 }
 
 interface RemedySource {
@@ -27,7 +32,12 @@ interface RemedySource {
   /** Undefined if the answer needs no remedy. The search only runs as far as its results are read. */
   readonly search: OfferSearch | undefined;
   readonly lastResort?: string;
+  /** If set, a terminal gets the best remedy of an answer that is not red, below this heading. */
+  readonly headingOfBest?: string | undefined;
 }
+
+/** With more roles, the test for harm would keep the prompt away for several seconds after a good answer. */
+const maxRolesUnasked = 100;
 
 /** The remedies of one call. Use one of the methods, once. */
 export class CommandRemedies {
@@ -48,17 +58,19 @@ export class CommandRemedies {
 
   /** A terminal gets the remedies of a red answer unasked. */
   text(): Printout {
-    const { design, isRed, search, lastResort } = this.source;
+    const { design, isRed, search, lastResort, headingOfBest } = this.source;
     if (!search) return [];
     const offers = this.#offers();
-    const note = describeNoRemedy(design.cluster, lastResort);
-    const section = (mayApply: boolean): Printout => remediesText(() => offers.next().value?.view, note, mayApply);
-    return [
-      variants(
-        () => (this.call.remedies ? section(false) : []),
-        () => (isRed || this.call.remedies ? section(true) : []),
-      ),
-    ];
+    const next = (): RemedyView | undefined => offers.next().value?.view;
+    const all = (): Printout => remediesText(next, describeNoRemedy(design.cluster, lastResort));
+    if (this.call.remedies) return all();
+    const best = (): Printout => {
+      if (!headingOfBest || isTooLargeForRemedies(design.cluster)) return [];
+      return design.cluster.groups.all.length > maxRolesUnasked
+        ? howToAskForRemedies
+        : [bestRemedyText(next, headingOfBest)];
+    };
+    return [variants(() => [], isRed ? all : best)];
   }
 
   json(): object {
@@ -72,7 +84,7 @@ export class CommandRemedies {
     for (const { view, files } of this.#offers()) {
       titles.push(view.title);
       if (comparableTitle(view.title) !== comparableTitle(wanted)) continue;
-      const description = paragraph(`${view.title}. Then:`, view.then, view.remark);
+      const description = paragraph(`${view.title}. Then:`, view.gain ?? view.then, view.remark);
       return appliedOutcome(editedSources(sources, files), remedyJson(view), description, this.call);
     }
     return refusedTitle(`no remedy has the title "${wanted}".`, titles);

@@ -10,7 +10,7 @@ import { scenarioQuestionViews } from '../../presentation/questions/scenarios';
 import { questionLines } from '../../presentation/questions/verdict';
 import { stepInstruction } from '../../presentation/recovery/recovery';
 import { situationAfter } from '../../presentation/recovery/situation';
-import { runRemedies } from '../../presentation/remedies/run';
+import { headingOfRemedies, runRemedies } from '../../presentation/remedies/run';
 import { describeResult } from '../../presentation/result/headline';
 import { runText } from '../../presentation/result/text';
 import { citeLines } from '../../presentation/settings';
@@ -78,8 +78,9 @@ export async function simulateCommand(
   const isSuccess = result.verdicts.every(({ passed }) => passed);
   const { mark, affected } = runResult(cluster, result);
   const isRed = mark === 'red' || !isSuccess;
-  const search = isRed || affected.length > 0 ? runRemedies(design, result) : undefined;
-  const remedies = new CommandRemedies(call, { design, isRed, search }, onProgress);
+  const headingOfBest = headingOfRemedies({ cluster, run: result });
+  const search = headingOfBest || affected.length > 0 ? runRemedies(design, result) : undefined;
+  const remedies = new CommandRemedies(call, { design, isRed, search, headingOfBest }, onProgress);
   if (call.apply !== undefined) return remedies.apply(call.apply, source);
   const questions = runToEnd(scenarioQuestionViews(cluster, result));
   if (format === 'html') {

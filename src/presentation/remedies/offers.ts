@@ -4,6 +4,7 @@ import { untestedAmong } from '../../analysis/failures/untested';
 import type { Progress } from '../../analysis/progress';
 import type { Work } from '../../analysis/questions/trials';
 import { maxTestedMachines } from '../../analysis/remedies/change-tester';
+import { changedProblems } from '../../analysis/remedies/problems';
 import {
   type AnsweredDesign,
   findRemedies,
@@ -21,6 +22,7 @@ import { formatCount, formatNumber, formatSome, paragraph } from '../../util/tex
 import { describeGap } from '../assumptions';
 import type { MarkedAnswer } from '../printout';
 import { formatFaults } from '../recovery/instruction';
+import { describeGain } from './gain';
 
 export interface RemedyOffer {
   readonly view: RemedyView;
@@ -32,13 +34,13 @@ export type OfferSearch = RemedySearch<RemedyOffer>;
 /** Returns the headline that the command or page gives for a changed design, as a sentence. */
 export type HeadlineOf<Answer> = (changed: AnsweredDesign<Answer>) => Work<MarkedAnswer>;
 
-function isTooLarge({ virtualMachines }: Cluster): boolean {
+export function isTooLargeForRemedies({ virtualMachines }: Cluster): boolean {
   return virtualMachines.all.length > maxTestedMachines;
 }
 
 /** `lastResort`: what is left to do if no change helps. */
 export function describeNoRemedy(cluster: Cluster, lastResort?: string): string {
-  if (isTooLarge(cluster))
+  if (isTooLargeForRemedies(cluster))
     return `Changes are only tried for up to ${formatNumber(maxTestedMachines)} virtual machines.`;
   // A change is not offered if its result would be "not tested".
   const required = possibleFaults(cluster, requiredKinds(cluster) ?? []);
@@ -62,19 +64,23 @@ export function changedFiles(original: Design, changed: Design): readonly Change
     .map((document) => ({ uri: document.file, text: document.text() }));
 }
 
-function describeRemedy<Answer>(
+function remedyView<Answer>(
   before: Answer,
   { remedy, answer, harmed }: TestedRemedy<Answer>,
-  { passes, failingNames }: RemedyTrial<Answer>,
-): string {
+  { passes, failingNames, problemsOf }: RemedyTrial<Answer>,
+  { mark, text }: MarkedAnswer,
+  isSameHeadline: boolean,
+): RemedyView {
   const left = new Set(failingNames(answer));
   const helped = distinct(failingNames(before)).filter((name) => !left.has(name));
-  const partial = helped.length > 0 ? `It is only enough for ${formatSome(helped)}.` : 'It is only a first step.';
-  return paragraph(
-    !passes(answer) && partial,
+  const [change] = changedProblems(problemsOf(before), problemsOf(answer));
+  const remark = paragraph(
+    !passes(answer) && helped.length > 0 && `It is only enough for ${formatSome(helped)}.`,
     harmed.length > 0 && `If ${formatFaults(harmed)} fails, roles can then stay down until an administrator acts.`,
     remedy.price,
   );
+  const gain = isSameHeadline && change ? describeGain(change) : undefined;
+  return { title: remedy.title, then: text, mark, gain, remark, passes: passes(answer) };
 }
 
 /** Yields the remedies of an answer one after another. */
@@ -83,18 +89,15 @@ export function* offerRemedies<Answer>(
   trial: RemedyTrial<Answer>,
   headlineOf: HeadlineOf<Answer>,
 ): OfferSearch {
-  if (isTooLarge(today.design.cluster)) return;
+  if (isTooLargeForRemedies(today.design.cluster)) return;
+  let todaysHeadline: MarkedAnswer | undefined;
   for (const { found, ...progress } of findRemedies(today, trial)) {
     yield progress;
     if (!found) continue;
-    const { mark, text } = yield* mapProgress(headlineOf(found), () => progress);
-    const view = {
-      title: found.remedy.title,
-      then: text,
-      mark,
-      remark: describeRemedy(today.answer, found, trial),
-      passes: trial.passes(found.answer),
-    };
+    const headline = yield* mapProgress(headlineOf(found), () => progress);
+    if (trial.passes(found.answer) === trial.passes(today.answer))
+      todaysHeadline ??= yield* mapProgress(headlineOf(today), () => progress);
+    const view = remedyView(today.answer, found, trial, headline, headline.text === todaysHeadline?.text);
     yield { ...progress, found: { view, files: changedFiles(today.design, found.design) } };
   }
 }
@@ -105,7 +108,7 @@ export function* calculateAndOfferRemedies<Answer>(
   trial: RemedyTrial<Answer>,
   headlineOf: HeadlineOf<Answer>,
 ): OfferSearch {
-  const answer = isTooLarge(design.cluster) ? undefined : yield* trial.calculate(design.cluster);
+  const answer = isTooLargeForRemedies(design.cluster) ? undefined : yield* trial.calculate(design.cluster);
   if (answer && !trial.passes(answer)) yield* offerRemedies({ design, answer }, trial, headlineOf);
 }
 

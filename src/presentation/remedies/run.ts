@@ -4,7 +4,7 @@ import { scenarioQuestions } from '../../analysis/questions/scenarios';
 import { findRecoveryInSlices } from '../../analysis/recovery/recovery';
 import { findMissingFacts } from '../../analysis/remedies/missing-facts';
 import type { AnsweredDesign } from '../../analysis/remedies/search';
-import { runTrial, type SimulatedRun } from '../../analysis/remedies/trials/run';
+import { isOnlySlow, mayHaveRemedies, runTrial, type SimulatedRun } from '../../analysis/remedies/trials/run';
 import type { Design } from '../../model/design';
 import type { Run } from '../../run/trace';
 import { mapProgress } from '../../util/slices';
@@ -25,9 +25,15 @@ function* headlineOf({ answer: { cluster, run } }: AnsweredDesign<SimulatedRun>)
   return withQuestionCount({ mark, text: `${headline}.` }, yield* scenarioQuestions(cluster, run));
 }
 
-export function runRemedies(design: Design, run: Run): OfferSearch {
+/** Undefined if no change could improve the run. */
+export function headingOfRemedies(simulated: SimulatedRun): string | undefined {
+  if (!mayHaveRemedies(simulated)) return undefined;
+  return isOnlySlow(simulated) ? 'What would shorten it:' : 'What would help:';
+}
+
+export function* runRemedies(design: Design, run: Run): OfferSearch {
   const answer = { cluster: design.cluster, run };
-  return offerRemedies({ design, answer }, runTrial(answer), headlineOf);
+  if (mayHaveRemedies(answer)) yield* offerRemedies({ design, answer }, runTrial(answer), headlineOf);
 }
 
 export function* runSuggestions(design: Design, run: Run): Work<readonly RemedyOffer[]> {

@@ -1,4 +1,4 @@
-/** The section *What would help* of a command. */
+/** The remedies in the text of a command. */
 import type { RemedyView } from '../../protocol/remedies';
 import { paragraph } from '../../util/text';
 import {
@@ -8,34 +8,49 @@ import {
   type Part,
   type Printout,
   quoteArgument,
+  section,
   unwrapped,
   variants,
 } from '../printout';
 
-/**
- * `next` searches one more remedy, so a terminal gets each as soon as it is found. `note` is printed if there is none.
- * `mayApply`: whether the reader can use `--apply`.
- */
-export function remediesText(next: () => RemedyView | undefined, note: string, mayApply: boolean): Printout {
-  const end = (first: RemedyView | undefined): Printout => {
-    if (!first) return [`  ${note}`];
-    return mayApply
-      ? [
-          '  To see a change, repeat the command with its title:',
-          unwrapped(`    --apply ${quoteArgument(first.title)}`),
-        ]
-      : [];
-  };
+/** Searches one more remedy, so that a terminal gets each as soon as it is found. */
+type NextRemedy = () => RemedyView | undefined;
+
+function remedyLines({ title, then, gain, mark, remark }: RemedyView): Printout {
+  const result = `    Then: ${gain ?? then}`;
+  return [
+    `  - ${title}.`,
+    variants(
+      () => [paragraph(result, remark)],
+      () => [markedResult(mark, result), ...(remark ? [`      ${remark}`] : [])],
+    ),
+  ];
+}
+
+function howToApply({ title }: RemedyView): Part {
+  return variants(
+    () => [],
+    () => ['  To see a change, repeat the command with its title:', unwrapped(`    --apply ${quoteArgument(title)}`)],
+  );
+}
+
+/** `note` is printed if there is no remedy. */
+export function remediesText(next: NextRemedy, note: string): Printout {
   const rest = (first?: RemedyView): Part =>
     deferred(() => {
       const remedy = next();
-      if (!remedy) return end(first);
-      const { title, then, mark, remark } = remedy;
-      const result = variants(
-        () => [`    ${paragraph('Then:', then, remark)}`],
-        () => [markedResult(mark, `    Then: ${then}`), ...(remark ? [`      ${remark}`] : [])],
-      );
-      return [`  - ${title}.`, result, rest(first ?? remedy)];
+      if (remedy) return [...remedyLines(remedy), rest(first ?? remedy)];
+      return [first ? howToApply(first) : `  ${note}`];
     });
   return ['', heading('What would help:'), rest()];
 }
+
+/** Prints nothing if there is no remedy. */
+export function bestRemedyText(next: NextRemedy, title: string): Part {
+  return deferred(() => {
+    const remedy = next();
+    return remedy ? section(title, [...remedyLines(remedy), howToApply(remedy)]) : [];
+  });
+}
+
+export const howToAskForRemedies: Printout = ['', 'Add --remedies to try changes that could improve this result.'];

@@ -79,3 +79,20 @@ group CAD { owner = A  virtual_machine CAD { memory = 1GB  assigned_devices = ["
   expect(await textOf(standalone)).toContain('No change was found that helps. Announce the outage.');
   expect(await textOf(keptApart)).not.toContain('Announce');
 });
+
+describe('the best remedy of a green run', () => {
+  const green = keptApart.replace(/affinity_rule.*/, '');
+  const roles = Array.from({ length: 100 }, (_, index) => `group R${index} { owner = B  generic_service S${index} }`);
+  const args = ['simulate', '-', '--at', '0s fail node A'];
+  const advice = /What would \w+|√ Then|Add --remedies/g;
+
+  it.each([
+    ['follows the answer', green, ['What would shorten', '√ Then']],
+    ['leaves no heading if there is none', green.replace('version', 'resiliency_default_period = 0s  version'), []],
+    ['must be asked for in a large design', green + roles.join('\n'), ['Add --remedies']],
+  ])('%s, and is not in a pipe', async (_, text, expected) => {
+    const { stdout } = await run(args, text, { columns: 100, hasColor: false });
+    expect([stdout[0], ...(stdout.match(advice) ?? [])]).toEqual(['√', ...expected]);
+    expect((await run(args, text)).stdout).not.toMatch(advice);
+  });
+});

@@ -55,6 +55,13 @@ describe('a terminal of 80 columns shows', () => {
         33 min 17 s  The cluster rebalances its roles. BUILD-01 moves to LAB-01.
          at the end  Shop is back after 6 min 31 s.
 
+      What would shorten it:
+        - Shorten the resiliency period from 4 min to 10 s.
+          √ Then: Shop is back after 2 min 41 s.
+            A brief network fault then restarts VMs that it would only have paused.
+        To see a change, repeat the command with its title:
+          --apply "Shorten the resiliency period from 4 min to 10 s"
+
       Add --verbose for 26 events, outages and 4 assumptions.
       "
     `);

@@ -1,4 +1,4 @@
-/** How the search for remedies judges one run. If that is not red, a remedy must shorten the outage in its headline. */
+/** How the search for remedies judges one run. */
 import type { Cluster } from '../../../model/cluster';
 import { problemsOfInput } from '../../../run/input';
 import type { Run } from '../../../run/trace';
@@ -6,6 +6,7 @@ import { simulate } from '../../../simulation/simulate';
 import { possibleFaults } from '../../failures/faults';
 import { applicationsKeptRunning } from '../../result/applications';
 import { type Affected, runResult, type RunResult } from '../../result/result';
+import { changedProblems, type Problems } from '../problems';
 import type { RemedyTrial } from '../search';
 
 export interface SimulatedRun {
@@ -35,25 +36,44 @@ function headlineOutageSeconds(simulated: SimulatedRun): number {
   return Math.round((longest?.outage_ms ?? 0) / 1000);
 }
 
-export function runTrial(today: SimulatedRun): RemedyTrial<SimulatedRun> {
+function failuresIn(simulated: SimulatedRun): Problems {
+  const result = resultOf(simulated);
+  return [
+    ['applications_down', applicationsDown(result).length],
+    ['services_down', result.down.length],
+    ['cluster_stopped', Number(!result.isClusterRunning)],
+    ['failed_expectations', result.failedExpectations],
+  ];
+}
+
+/** Counts what makes a run amber, as far as a change of the cluster can help. */
+function warningsIn(simulated: SimulatedRun): Problems {
+  const result = resultOf(simulated);
+  return [
+    ['data_loss', result.outcome.dataAtRisk.length],
+    ['recovery_steps', Number(result.recoverySteps.length > 0)],
+    ['refused_actions', result.refused.length],
+  ];
+}
+
+/** Checks whether the length of an outage is all that a change could improve. */
+export function isOnlySlow(simulated: SimulatedRun): boolean {
+  return passes(simulated) && warningsIn(simulated).every(([, count]) => count === 0);
+}
+
+export function mayHaveRemedies(simulated: SimulatedRun): boolean {
+  return !isOnlySlow(simulated) || headlineOutageSeconds(simulated) > 0;
+}
+
+function failedRunTrial(today: SimulatedRun): RemedyTrial<SimulatedRun> {
   const { input } = today.run;
-  const isOnlySlow = passes(today);
   return {
     *calculate(cluster) {
       yield { done: 0, total: 1 };
       return problemsOfInput(cluster, input).length > 0 ? undefined : { cluster, run: simulate(cluster, input) };
     },
     passes,
-    problemsOf: (simulated) => {
-      const result = resultOf(simulated);
-      return [
-        applicationsDown(result).length,
-        result.down.length,
-        Number(!result.isClusterRunning),
-        result.failedExpectations,
-        isOnlySlow ? headlineOutageSeconds(simulated) : 0,
-      ];
-    },
+    problemsOf: failuresIn,
     failingNames: (simulated) => {
       const result = resultOf(simulated);
       return [...applicationsDown(result), ...result.down].map(({ subject }) => subject.name);
@@ -65,7 +85,10 @@ export function runTrial(today: SimulatedRun): RemedyTrial<SimulatedRun> {
       const sites = possibleFaults(cluster, ['site']).filter(({ name }) =>
         run.events.some(({ action, subject }) => action?.phrase.form === 'fail site' && subject.name === name),
       );
-      return { runs: [{ run, outcome: { ...outcome, faults: [...sites, ...outcome.faults] } }], isOnlySlow };
+      return {
+        runs: [{ run, outcome: { ...outcome, faults: [...sites, ...outcome.faults] } }],
+        isOnlySlow: isOnlySlow(today),
+      };
     },
     hasDrawback: (earlier, later) => {
       const before = resultOf(earlier);
@@ -79,5 +102,31 @@ export function runTrial(today: SimulatedRun): RemedyTrial<SimulatedRun> {
         (after.outcome.untested !== undefined && before.outcome.untested === undefined)
       );
     },
+  };
+}
+
+/** The share of an outage that a change must save, unless it removes a warning. */
+const minSaving = 0.25;
+
+function isWorthwhile(before: SimulatedRun, after: SimulatedRun): boolean {
+  if (resultOf(before).mark === 'green' && resultOf(after).mark !== 'green') return false;
+  const warnings = changedProblems(warningsIn(before), warningsIn(after));
+  if (warnings.length > 0) return warnings.every((count) => count.after < count.before);
+  return headlineOutageSeconds(after) <= (1 - minSaving) * headlineOutageSeconds(before);
+}
+
+/** If a run passes, a remedy must remove a warning, or shorten the outage in its headline. */
+export function runTrial(today: SimulatedRun): RemedyTrial<SimulatedRun> {
+  const trial = failedRunTrial(today);
+  if (!passes(today)) return trial;
+  return {
+    ...trial,
+    isSolved: isOnlySlow,
+    isWorthwhile,
+    problemsOf: (simulated) => [
+      ...failuresIn(simulated),
+      ...warningsIn(simulated),
+      ['outage_seconds', headlineOutageSeconds(simulated)],
+    ],
   };
 }

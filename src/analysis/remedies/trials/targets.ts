@@ -96,9 +96,9 @@ export const targetsTrial: RemedyTrial<TargetsVerdict> = {
     const others = results.filter((result) => !isLost(result));
     const statuses = others.flatMap((result) => figureNames.map((figure) => result[figure].status));
     return [
-      results.length - others.length,
-      statuses.filter(isMissed).length,
-      statuses.filter((status) => status === 'unknown').length,
+      ['unrecoverable', results.length - others.length],
+      ['missed_targets', statuses.filter(isMissed).length],
+      ['unknown_targets', statuses.filter((status) => status === 'unknown').length],
     ];
   },
   failingNames: ({ results }) => results.filter(({ status }) => status !== 'met').map(({ holder }) => holder.name),

@@ -71,7 +71,11 @@ export function verificationTrial(
       const downBySize = Array.from({ length: failures + 1 }, (_, size) =>
         sumBy(counterexamples, ({ faults, down }) => (faults.length === size ? down.length : 0)),
       );
-      return [...downBySize, failedMoves(answer).length, sumBy(counterexamples, countBlocked)];
+      return [
+        ...downBySize.map((count) => ['losses', count] as const),
+        ['failed_moves', failedMoves(answer).length],
+        ['losses_beyond_memory', sumBy(counterexamples, countBlocked)],
+      ];
     },
     failingNames: (answer) => [
       ...answer.verification.counterexamples.flatMap(({ down }) => down.map(({ name }) => name)),

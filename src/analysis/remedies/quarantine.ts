@@ -1,0 +1,31 @@
+/** Remedies for a node that is missed while it is quarantined. */
+import { setAttribute } from '../../checks/edits/text';
+import { clusterBlocks } from '../../language/schema/cluster';
+import { durationUnits, writeDuration } from '../../language/schema/units';
+import { formatDuration } from '../../model/duration';
+import type { RemedyKind } from './context';
+import type { Remedy } from './remedy';
+
+const shortQuarantine_ms = 10 * durationUnits.m;
+
+export const milderQuarantine: RemedyKind = ({ cluster: { settings }, runs }) => {
+  const hasQuarantine = runs.some(({ run }) =>
+    run.events.some(({ subject, to }) => to === 'quarantined' && subject.cluster === undefined),
+  );
+  if (!settings || !hasQuarantine) return [];
+  const { quarantine_threshold: threshold, quarantine_duration: duration_ms } = settings.values;
+  const higher = Math.min(2 * threshold, clusterBlocks.cluster.attributes.quarantine_threshold.max);
+  const later: Remedy = {
+    title: `Quarantine a node after ${higher} failures instead of ${threshold}`,
+    cost: 'setting',
+    price: 'A node that keeps failing can then interrupt its roles more often.',
+    edits: [setAttribute(settings, 'quarantine_threshold', String(higher))],
+  };
+  const shorter: Remedy = {
+    title: `Shorten the quarantine from ${formatDuration(duration_ms)} to ${formatDuration(shortQuarantine_ms)}`,
+    cost: 'setting',
+    price: 'A node that is still faulty then takes roles again sooner.',
+    edits: [setAttribute(settings, 'quarantine_duration', writeDuration(shortQuarantine_ms))],
+  };
+  return duration_ms > shortQuarantine_ms ? [later, shorter] : [later];
+};

@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest';
+import { remediesOfScenario } from '../../support/remedies';
+
+interface Parts {
+  readonly version?: string;
+  readonly cluster?: string;
+  readonly role?: string;
+  readonly nodes?: string;
+  readonly more?: string;
+  readonly steps: string;
+}
+
+const oneSubnet = 'network LAN { subnet = "10.0.0.0/24" }\nnode A\nnode B';
+const twoSites = `site One\nsite Two
+network First { subnet = "10.0.0.0/24"  site = One }
+network Second { subnet = "10.0.1.0/24"  site = Two }
+node A { site = One }\nnode B { site = Two }`;
+
+function design({ version = '2019', cluster = '', role = '', nodes = oneSubnet, more = '', steps }: Parts): string {
+  return `cluster C { version = "${version}"  ${cluster}  quorum { witness = "\\\\FS\\Witness" } }
+defaults { node { memory = 64GB } }
+${nodes}
+group Mail { owner = A  ${role}  generic_service Store { online_time = 2m } }
+${more}
+scenario S { ${steps} }`;
+}
+
+const titlesOf = (parts: Parts): readonly string[] => remediesOfScenario(design(parts)).map(({ title }) => title);
+
+const nodeGap = (end: string): string => `at 0s isolate node A; at ${end} rejoin node A`;
+const linkGap = (end: string): string =>
+  `at 0s disconnect site Two from site One; at ${end} connect site Two to site One; expect no outage of Mail`;
+
+const guests = (role = ''): string => `storage SAN
+disk CSV { storage = SAN  shared_volume = true  volume "C:/ClusterStorage/V" }
+group G1 { owner = A  virtual_machine G1 { memory = 1GB  vhd "C:/ClusterStorage/V/1.vhdx" } }
+group G2 { owner = B  virtual_machine G2 { memory = 1GB  vhd "C:/ClusterStorage/V/2.vhdx" } }
+guest_cluster SQL {
+  members = [G1, G2]
+  quorum { witness = "\\\\FS\\SQL" }
+  group DB { owner = G1  ${role}  generic_service Engine { online_time = 2m } }
+}
+application Shop { needs = DB }`;
+
+describe('higher heartbeat thresholds', () => {
+  // prettier-ignore
+  it.each<readonly [string, Parts, readonly string[]]>([
+    ['one subnet', { steps: nodeGap('30s') }, ['Raise same_subnet_threshold to 40']],
+    ['a longer gap', { steps: nodeGap('100s') }, ['Raise same_subnet_threshold to 120']],
+    ['a gap beyond the range', { steps: nodeGap('10m') }, []],
+    ['a crash', { steps: 'at 0s fail node A' }, []],
+    ['a threshold below the default', { cluster: 'same_subnet_threshold = 5', steps: nodeGap('7s') }, ['Raise same_subnet_threshold to 20']],
+    ['a delay below the default', { cluster: 'same_subnet_delay = 250ms', steps: nodeGap('7s') }, ['Raise same_subnet_threshold to 90']],
+    ['a stated threshold for other subnets', { cluster: 'cross_subnet_threshold = 20', steps: nodeGap('30s') }, ['Raise same_subnet_threshold and cross_subnet_threshold to 40']],
+    ['a cluster that stops', { steps: 'at 0s fail network LAN; at 30s repair network LAN' }, ['Raise same_subnet_threshold to 40']],
+    ['two subnets', { version: '2012', nodes: twoSites, steps: linkGap('15s') }, ['Raise cross_subnet_threshold to 20']],
+    ['two sites', { nodes: twoSites, steps: linkGap('30s') }, ['Raise cross_site_threshold to 40']],
+    ['a saved member of a guest cluster', { more: guests(), steps: 'at 0s save virtual_machine G1; at 30s start virtual_machine G1' }, ['Raise same_subnet_threshold of SQL to 60']],
+  ])('%s', (_, parts, titles) => {
+    expect(titlesOf(parts).filter((title) => title.startsWith('Raise'))).toEqual(titles);
+  });
+
+  it('names the later failover as their price', () => {
+    expect(remediesOfScenario(design({ steps: nodeGap('30s') }))).toMatchObject([
+      { mark: 'green', remark: 'A failover after a crash then begins up to 20 s later.' },
+    ]);
+  });
+});
+
+const failsBack = 'preferred_owners = [A]  auto_failback = true';
+const repaired = 'at 0s fail node A; at 1h repair node A';
+const drill = (resource: string, first: string, second: string): string =>
+  `at 0s fail resource ${resource} on node ${first}; at 30m repair resource ${resource}; at 1h fail resource ${resource} on node ${second}`;
+const flapping = [0, 10, 20].map((at) => `at ${at}m isolate node B; at ${at + 5}m rejoin node B`).join('; ');
+
+// prettier-ignore
+it.each<readonly [string, Parts, readonly string[]]>([
+  ['a failback', { role: failsBack, steps: repaired }, ['Turn off failback for Mail']],
+  ['a failback in a window', { role: `${failsBack}  failback_window_start = 1  failback_window_end = 5`, steps: repaired }, ['Turn off failback for Mail']],
+  ['a failback that is expected', { role: failsBack, steps: `${repaired}; expect Mail online on A` }, []],
+  ['a failback that takes less than a quarter', { role: failsBack, steps: `${repaired}; at 2h offline group Mail; at 3h online group Mail` }, []],
+  ['a failback in a guest cluster', { more: guests('preferred_owners = [G1]  auto_failback = true'), steps: 'at 0s crash virtual_machine G1' }, ['Turn off failback for DB']],
+  ['a used failover threshold', { steps: drill('Store', 'A', 'B') }, ['Allow Mail to fail over 5 times per failover period']],
+  ['the same in a guest cluster', { more: guests(), steps: drill('Engine', 'G1', 'G2') }, ['Allow DB to fail over 5 times per failover period']],
+  ['a quarantine', { steps: `${flapping}; at 40m fail node A; at 5h repair node A` }, ['Quarantine a node after 6 failures instead of 3', 'Shorten the quarantine from 2 h to 10 min']],
+  ['an outage that only hardware shortens', { steps: `at 0s stop node B; at 1m fail node A; at 1h repair node A` }, []],
+])('the settings for %s', (_, parts, titles) => {
+  expect(titlesOf(parts)).toEqual(titles);
+});
