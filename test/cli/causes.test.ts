@@ -197,7 +197,7 @@ const fullNode = ', and N3 does not have enough free memory';
 
 describe('the cause of a red answer', () => {
   it.each<[command: string, design: DesignName, ...texts: string[]]>([
-    ['verify', 'memory', 'because no node has enough free memory.'],
+    ['verify', 'memory', 'because no node has enough free memory (Mail needs 24.1 GB, and at most 14 GB is free).'],
     ['verify', 'controller', 'because no domain controller is available (cause).'],
     ['verify', 'enforcedClass', 'because the enforced anti-affinity class Front (cause) keeps it off N2.'],
     ['verify', 'pausedAndMemory', `because N2 is paused (cause)${fullNode}.`],
@@ -216,7 +216,13 @@ describe('the cause of a red answer', () => {
     ['targets', 'slowRestore', '1 TB restored', 'See restore_speed of Copy (cause).'],
     ['targets', 'smallServer', 'too little memory', 'See memory of Standby (cause).'],
     ['targets', 'backupOnArray', 'The backup on Array is lost', 'See destination of Copy (cause).'],
-    ['targets', 'guestWitness', 'lost quorum: it has no witness.', 'waiting: ', 'See witness of Guests (cause).'],
+    [
+      'targets',
+      'guestWitness',
+      'lost quorum: it has no witness.',
+      'resiliency period: 4 min + G1 starts: ',
+      'See witness of Guests (cause).',
+    ],
   ])('%s, %s', async (command, name, ...texts) => {
     const answer = await answerOf(command, designs[name]);
     expect(answer).toMatch(/^× /);

@@ -40,8 +40,6 @@ describe('a terminal of 80 columns shows', () => {
     expect(await screen(['simulate', lab, '--at', '0s fail node LAB-03'])).toMatchInlineSnapshot(`
       "
       √ Shop is back after 6 min 31 s.
-        Shop waited for SQL-01. Orders, which took longest, started after its virtual
-        machine. SQL-01 moved to LAB-02.
 
       What happens:
                 0 s  LAB-03 fails. LAB-03 loses power. SQL-01 stops.
@@ -54,6 +52,12 @@ describe('a terminal of 80 columns shows', () => {
          6 min 31 s  Shop is back after 6 min 31 s. SQL-01 was interrupted.
         33 min 17 s  The cluster rebalances its roles. BUILD-01 moves to LAB-01.
          at the end  Shop is back after 6 min 31 s.
+
+      Where the time goes:
+              20 s  Detection          same_subnet_threshold (default)
+             4 min  Resiliency period  resiliency_default_period (default)
+        1 min 51 s  SQL-01 starts      boot_time (line 111)
+              20 s  Orders starts      online_time (line 122)
 
       What would shorten it:
         - Shorten the resiliency period from 4 min to 10 s.
