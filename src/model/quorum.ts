@@ -157,7 +157,9 @@ function nodeThatLosesVote(cluster: Cluster, voters: readonly string[]): string 
     const node = cluster.nodes.get(key);
     return site !== undefined && node !== undefined && siteOf(cluster, node) !== site;
   };
-  return voters.findLast(isElsewhere) ?? voters.at(-1);
+  const candidates = voters.some(isElsewhere) ? voters.filter(isElsewhere) : voters;
+  const { losesVoteByChance } = cluster.host ?? cluster;
+  return candidates.find((key) => key === losesVoteByChance) ?? candidates.at(-1);
 }
 
 /** Checks whether an even number of voters without a witness loses one vote: always from 2012 R2 on, before only if there are two. */

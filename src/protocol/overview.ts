@@ -35,8 +35,8 @@ export interface SingleFaultRow {
   readonly text: string;
   /** Whether steps of an administrator bring back services that stay down. */
   readonly needsAdministrator: boolean;
-  /** Set if everything comes back, but from a replica that may lack data. */
-  readonly mayLoseData?: true;
+  /** The mark of its run. Of several faults, the worst. */
+  readonly mark: 'green' | 'amber' | 'red';
   /** A longer explanation, for the tooltip; often empty. */
   readonly detail: string;
   /** The action that shows the outcome, with its time: `0s fail node HV-01`. Of several faults, the worst. */

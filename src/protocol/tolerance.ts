@@ -39,6 +39,8 @@ export interface ToleranceCell {
   readonly dataLoss?: string;
   /** `SQL misses the RTO`, if an interruption in the column is too long. */
   readonly late?: string;
+  /** `above RTO`: why the cell is not green, or what adds to a loss. */
+  readonly warning?: string;
   /** They only stay down if the cluster has redistributed its roles before the failure. */
   readonly isAfterSettling?: true;
 }

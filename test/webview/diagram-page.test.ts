@@ -75,6 +75,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
       label: 'A',
       faults: [],
       outcome: 'staysDown',
+      mark: 'red',
       text: '',
       needsAdministrator: false,
       detail: '',

@@ -14,15 +14,14 @@ import { Icon, type IconName } from '../shared/icons';
 import type { SendFromPanel } from './host';
 import type { PanelState } from './state';
 
-const outcomeIcons: Readonly<Record<SingleFaultRow['outcome'], IconName>> = {
-  keepsRunning: 'present',
-  interrupted: 'present',
-  staysDown: 'error',
-  notTested: 'information',
+const markIcons: Readonly<Record<SingleFaultRow['mark'], IconName>> = {
+  green: 'present',
+  amber: 'warning',
+  red: 'error',
 };
 
-function isHarmless({ outcome, mayLoseData }: SingleFaultRow): boolean {
-  return outcome === 'keepsRunning' && !mayLoseData;
+function isHarmless({ outcome, mark }: SingleFaultRow): boolean {
+  return outcome === 'keepsRunning' && mark === 'green';
 }
 
 /** A failover is what most users want to see first, and a small window only has space for a few rows. */
@@ -32,7 +31,7 @@ function withNodeFirst(rows: readonly SingleFaultRow[]): readonly SingleFaultRow
 }
 
 function FaultItem({ row, send }: { readonly row: SingleFaultRow; readonly send: SendFromPanel }): VNode {
-  const { label, faults, outcome, text, detail, action, needsAdministrator, mayLoseData } = row;
+  const { label, faults, mark, text, detail, action, needsAdministrator } = row;
   return (
     <li>
       <button type="button" title={detail} onClick={() => send({ type: 'simulate', action })}>
@@ -41,7 +40,7 @@ function FaultItem({ row, send }: { readonly row: SingleFaultRow; readonly send:
           {label}
         </span>
         <span class="with-icon">
-          <Icon name={needsAdministrator ? 'administrator' : mayLoseData ? 'warning' : outcomeIcons[outcome]} />
+          <Icon name={needsAdministrator ? 'administrator' : markIcons[mark]} />
           {text}
         </span>
         <Icon name="play" size={14} />

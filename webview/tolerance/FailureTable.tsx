@@ -16,7 +16,7 @@ import { FailingKinds, FailureCount, OptionsFold, type TableProps } from './Opti
 import { ToleranceSide } from './Side';
 import { SinglePoints } from './SinglePoints';
 import { isFailure, type ToleranceAction, type ToleranceState } from './state';
-import { foldOf, visibleCell, visibleColumns, type VisibleCell } from './visible';
+import { foldOf, visibleCell, visibleColumns, warningOf, type VisibleCell, type VisibleColumn } from './visible';
 
 /** The glyph for each outcome of a role. */
 const glyphs: Readonly<Record<ToleranceTone, string>> = {
@@ -26,8 +26,10 @@ const glyphs: Readonly<Record<ToleranceTone, string>> = {
   untested: 'unknown',
 };
 
-function contentOf(row: ToleranceRow | undefined, cell: VisibleCell | undefined): GridCell {
-  if (row?.down === null && !isFailure(cell?.worst))
+function contentOf(row: ToleranceRow | undefined, column: VisibleColumn | undefined): GridCell {
+  const cell = row && column && visibleCell(row, column);
+  const warning = row && column && warningOf(row, column);
+  if (row?.down === null && !isFailure(cell?.worst) && !warning)
     return { tone: 'calm', content: <span class="quiet">not tested</span> };
   if (!cell) {
     const content = (
@@ -39,7 +41,6 @@ function contentOf(row: ToleranceRow | undefined, cell: VisibleCell | undefined)
     return { tone: 'calm', title: 'Keeps running', content };
   }
   const { worst, text, title, dataLoss, late } = cell;
-  const warning = dataLoss ? 'may lose data' : late && 'above RTO';
   const { tone } = worst;
   const remark = warning ?? (worst.isAfterSettling && 'if roles moved');
   const content = (
@@ -123,7 +124,7 @@ function Failures({ state: { selected, words }, table, send, dispatch }: Failure
             lines={lines}
             columns={columns}
             headOf={(row) => headOf(rows[row])}
-            cellOf={(at) => contentOf(rows[at.row], cellAt(at))}
+            cellOf={(at) => contentOf(rows[at.row], columns[at.column])}
             selected={lines.includes(position.row) && position.column >= 0 ? position : undefined}
             isFailure={(at) => isFailure(cellAt(at)?.worst)}
             onSelect={(at) => dispatch({ type: 'select', cell: idsOf(at) })}

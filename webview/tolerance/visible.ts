@@ -3,7 +3,7 @@ import type { ToleranceCell, ToleranceColumn, ToleranceRow } from '../../src/pro
 import { formatCount, formatNumber, shortListOf } from '../../src/util/text';
 
 /** A column on the page. The last one stands for all columns of the table that do not fit. */
-interface VisibleColumn {
+export interface VisibleColumn {
   readonly name: string;
   /** Positions in the columns of the table. */
   readonly first: number;
@@ -80,6 +80,13 @@ export function visibleCell(
     };
   const name = names.find(({ length }) => length <= limits.characters);
   return { worst, dataLoss, text: name === undefined ? '1 stays down' : `${name} down`, title };
+}
+
+/** Returns the warning of the cells that a column stands for. A loss of data comes first. */
+export function warningOf({ cells }: ToleranceRow, { first, last }: VisibleColumn): string | undefined {
+  const own = cells.filter(({ column }) => first <= column && column <= last);
+  const shown = own.filter(({ tone }) => tone === own[0]?.tone);
+  return (own.find(({ dataLoss }) => dataLoss) ?? shown.find(({ late }) => late) ?? shown[0])?.warning;
 }
 
 /** Failures that are survived and still shown, as examples of how long it takes. */

@@ -236,7 +236,10 @@ export function outcomeCell(outcome: DescribedOutcome): string {
   }
   const applications = describeApplications(lostApplications(outcome));
   if (applications) return `${applications}${untested ? ', maybe more' : ''}${data}`;
-  if (untested) return 'not tested';
+  if (untested) {
+    const known_ms = longestInterruption(outcome);
+    return known_ms > 0 ? `down for at least ${formatRounded(known_ms)}; not all is tested` : 'not tested';
+  }
   if (unprotected.length > 0) return describeServices('unprotected', unprotected) + data;
   if (outcome.interrupted.length === 0) return (outcome.stillDown?.length ? 'no further outage' : 'no outage') + data;
   // An application can be down for longer than any of its services, if their outages follow each other.

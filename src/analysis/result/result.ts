@@ -3,6 +3,7 @@
  * command and report shows this result and adds no judgement of its own.
  */
 
+import { ignoredValues } from '../../checks/ignored-values';
 import { isDriveAction } from '../../language/schema/actions';
 import type { Cluster } from '../../model/cluster';
 import { faultKinds } from '../../model/kinds';
@@ -25,22 +26,22 @@ import {
 } from '../../run/trace';
 import { continuesAfterEnd } from '../../simulation/simulate';
 import { distinct, groupBy } from '../../util/arrays';
-import { memoize } from '../../util/memoize';
+import { lazy, memoize } from '../../util/memoize';
 import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
-import type { Outcome, UntestedFaults } from '../failures/outcome';
+import { worstFirst, type Outcome, type UntestedFaults } from '../failures/outcome';
 import type { Service } from '../failures/services';
-import { FailureSimulator, nodesLostIn } from '../failures/simulator';
+import { FailureSimulator, nodesLostIn, type FailureOutcome } from '../failures/simulator';
 import { untestedAmong } from '../failures/untested';
 import { awaitedMembers } from './applications';
+import { failedMovesIn, type FailedMove } from './failed-moves';
 import { startingForms } from './late-starts';
+import { allConcerns, markOf, type Concern, type Mark } from './mark';
+import { runsWithOtherVotes } from './other-votes';
 import { poolLossesIn } from './pool-losses';
 import { endsOutageOfFailure, movesPendingRole, outageReason, type OutageReason } from './reasons';
+import { exceededRtos } from './rto';
 
-/**
- * `red`: something stays down. `amber`: everything runs, but not from the start, or data may be lost, an administrator
- * had to step in, an action was refused, an expectation failed, or the run does not show everything. Otherwise `green`.
- */
-export type Mark = 'green' | 'amber' | 'red';
+export type { Mark };
 
 /** A service or application with outages, or a workload that was down for longer than its virtual machine. */
 export interface Affected {
@@ -63,10 +64,21 @@ interface RefusedAction {
   readonly refusal: TraceEvent;
 }
 
+/** The worse outcome that a run has if Windows takes the vote from `node`. */
+export interface WorseVote {
+  readonly node: Subject;
+  readonly outcome: FailureOutcome;
+}
+
 /** The outcome of a run, with what only a scenario has: workloads, repeated outages, actions and expectations. */
 export interface RunResult {
   readonly outcome: Outcome;
+  /** A service, an application or the cluster is down at the end, so the mark is red. */
+  readonly staysDown: boolean;
+  /** These three are computed when they are first read, because they can take further runs. */
   readonly mark: Mark;
+  readonly concerns: readonly Concern[];
+  readonly worseVote: WorseVote | undefined;
   readonly services: readonly Service[];
   /** The applications with an outage, the longest first. They are in none of the other lists. */
   readonly applications: readonly Affected[];
@@ -85,6 +97,7 @@ export interface RunResult {
   /** The actions by which an administrator brought back what the cluster did not. */
   readonly recoverySteps: readonly TraceEvent[];
   readonly refused: readonly RefusedAction[];
+  readonly failedMoves: readonly FailedMove[];
   readonly failedExpectations: number;
   /** More would have happened after its end. */
   readonly isCutShort: boolean;
@@ -214,14 +227,29 @@ function affectedApplications(cluster: Cluster, run: Run, outcome: Outcome): rea
     .sort((left, right) => (left.outage_ms === right.outage_ms ? 0 : right.outage_ms - left.outage_ms));
 }
 
-function computeResult(cluster: Cluster, run: Run): RunResult {
-  const simulator = simulatorOf(cluster);
+function outcomeOfRun(cluster: Cluster, run: Run): FailureOutcome {
   const faults = [
     ...nodesLostIn(cluster, run),
     ...storageLostIn(cluster, run),
     ...cablingLostIn(cluster, endState(run)),
   ];
-  const outcome = simulator.evaluate(run, faults, [...untestedSteps(run, cluster).keys()]);
+  return simulatorOf(cluster).evaluate(run, faults, [...untestedSteps(run, cluster).keys()]);
+}
+
+function stoppedOrWorstFirst(left: FailureOutcome, right: FailureOutcome): number {
+  return Number(left.isClusterRunning) - Number(right.isClusterRunning) || worstFirst(left, right);
+}
+
+function findWorseVote(cluster: Cluster, own: FailureOutcome): WorseVote | undefined {
+  return runsWithOtherVotes(own.run, cluster)
+    .map(({ node, run }) => ({ node, outcome: outcomeOfRun(cluster, run) }))
+    .filter(({ outcome }) => stoppedOrWorstFirst(outcome, own) < 0)
+    .sort((left, right) => stoppedOrWorstFirst(left.outcome, right.outcome))[0];
+}
+
+function computeResult(cluster: Cluster, run: Run): RunResult {
+  const simulator = simulatorOf(cluster);
+  const outcome = outcomeOfRun(cluster, run);
   const outages = groupBy(run.outages, ({ subject }) => subjectKey(subject));
   const losing = new Set(outcome.losingData);
   const ofService = (service: Service, outage_ms: number, isUnprotected = false): Affected => {
@@ -277,17 +305,39 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
   const dataLoss = dataLossIn(run);
   const failedExpectations = run.verdicts.filter(({ passed }) => !passed).length;
   const { isClusterRunning, untested } = outcome;
-  const isClean =
-    dataLoss.length + recoverySteps.length + refused.length + downAtStart.length + failedExpectations === 0;
-  const isComplete = !untested && !isCutShort && besideMachines.length + applicationsWithoutHost(cluster).length === 0;
+  const failedMoves = failedMovesIn(run);
+  const staysDown = down.length > 0 || !isClusterRunning || applications[0]?.outage_ms === Infinity;
+  const worseVote = lazy(() => findWorseVote(cluster, outcome));
+  const concerns = lazy(() => {
+    const applies: Readonly<Record<Concern, boolean>> = {
+      data_loss: dataLoss.length > 0,
+      refused: refused.length > 0,
+      administrator: recoverySteps.length > 0,
+      untested: untested !== undefined,
+      failed_move: failedMoves.length > 0,
+      beside_machines: besideMachines.length > 0,
+      without_host: applicationsWithoutHost(cluster).length > 0,
+      down_at_start: downAtStart.length > 0,
+      cut_short: isCutShort,
+      failed_expectation: failedExpectations > 0,
+      lucky_vote: worseVote() !== undefined,
+      exceeded_rto: exceededRtos(run, cluster).length > 0,
+      ignored_value: ignoredValues(cluster).length > 0,
+    };
+    return allConcerns.filter((concern) => applies[concern]);
+  });
   return {
     outcome,
-    mark:
-      down.length > 0 || !isClusterRunning || applications[0]?.outage_ms === Infinity
-        ? 'red'
-        : isClean && isComplete
-          ? 'green'
-          : 'amber',
+    staysDown,
+    get mark() {
+      return markOf(staysDown, concerns());
+    },
+    get concerns() {
+      return concerns();
+    },
+    get worseVote() {
+      return worseVote();
+    },
     services: simulator.services,
     applications,
     affected,
@@ -304,6 +354,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     dataLoss,
     recoverySteps,
     refused,
+    failedMoves,
     failedExpectations,
     isCutShort,
   };

@@ -60,12 +60,12 @@ function worstDowntime(cluster: Cluster, run: Run, holder: TierHolder): TimedDow
 }
 
 /** Returns what is back later than its RTO allows, the largest excess first. */
-export function exceededRtos(cluster: Cluster, run: Run): readonly TimedDowntime[] {
-  return [...tiersByHolder(cluster).keys()]
+export const exceededRtos = memoize((run: Run, cluster: Cluster): readonly TimedDowntime[] =>
+  [...tiersByHolder(cluster).keys()]
     .flatMap((holder) => worstDowntime(cluster, run, holder) ?? [])
     .filter(({ isMissed }) => isMissed)
-    .sort(largestExcessFirst);
-}
+    .sort(largestExcessFirst),
+);
 
 /** Returns whose tier applies to a subject. A workload has the tier of its virtual machine. */
 export function tierHolderOf(cluster: Cluster, subject: Subject): TierHolder | undefined {

@@ -6,8 +6,9 @@ import { durationOf } from '../../model/duration';
 import type { TimedExpectation } from '../../run/input';
 import { isAvailable } from '../../run/outages';
 import { declaredSubjects, findSubject } from '../../run/subjects';
-import type { ExpectationVerdict, Run, TraceEvent } from '../../run/trace';
+import type { ExpectationVerdict, Run, Subject, TraceEvent } from '../../run/trace';
 import type { UntestedFaults } from '../failures/outcome';
+import { runsWithOtherVotes } from './other-votes';
 import { runResult } from './result';
 
 export type UntestedScenario =
@@ -15,6 +16,7 @@ export type UntestedScenario =
   | { readonly kind: 'faults'; readonly untested: UntestedFaults }
   | { readonly kind: 'refused' | 'too_early'; readonly verdict: ExpectationVerdict; readonly action: TraceEvent }
   | { readonly kind: 'may_not_start'; readonly verdict: ExpectationVerdict; readonly warning: Finding }
+  | { readonly kind: 'lucky_vote'; readonly verdict: ExpectationVerdict; readonly node: Subject }
   | { readonly kind: 'never_serves' | 'no_services'; readonly verdict: ExpectationVerdict };
 
 /** An expectation that names a node or another state can be meant to show that nothing happens. */
@@ -44,6 +46,14 @@ function startWarningOf(cluster: Cluster, expectation: TimedExpectation): Findin
   return warnings.find(({ place }) => place.declaration === declaration);
 }
 
+function failureWithOtherVote(cluster: Cluster, run: Run): UntestedScenario | undefined {
+  for (const other of runsWithOtherVotes(run, cluster)) {
+    const verdict = other.run.verdicts.find(({ passed }) => !passed);
+    if (verdict) return { kind: 'lucky_vote', verdict, node: other.node };
+  }
+  return undefined;
+}
+
 /** Returns why a scenario is not tested; undefined if it is, or if an expectation fails. */
 export function untestedScenario(cluster: Cluster, run: Run): UntestedScenario | undefined {
   const { outcome, refused, services, failedExpectations, isCutShort } = runResult(cluster, run);
@@ -69,5 +79,5 @@ export function untestedScenario(cluster: Cluster, run: Run): UntestedScenario |
   });
   const tooEarly =
     early.length === run.verdicts.length ? early[0] : early.find(({ expectation }) => waitsPast(expectation, action));
-  return tooEarly && { kind: 'too_early', verdict: tooEarly.verdict, action };
+  return tooEarly ? { kind: 'too_early', verdict: tooEarly.verdict, action } : failureWithOtherVote(cluster, run);
 }

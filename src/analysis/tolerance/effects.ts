@@ -19,7 +19,9 @@ import { SurvivalProof } from '../failures/proof';
 import { servicesOf, type Service } from '../failures/services';
 import type { FailureSimulator } from '../failures/simulator';
 import { leftOpen, untestedAmong } from '../failures/untested';
+import type { Concern } from '../result/mark';
 import { weakenedApplications } from './application-losses';
+import { concernsOfOutcomes } from './concerns';
 import { plannedEffects } from './planned-effects';
 import { worstWithRecovery } from './recoverable';
 import { findNotTolerated } from './single-faults';
@@ -30,6 +32,8 @@ export interface TableOutcome extends Outcome {
   /** The worst for each service, which can be from another start than this outcome. */
   readonly effects: readonly Effect[];
   readonly ofApplications: readonly Effect[];
+  /** What keeps the runs of a single fault from being green. */
+  readonly concerns: readonly Concern[];
 }
 
 type Numbered<T> = T extends Service ? number : T extends object ? { readonly [K in keyof T]: Numbered<T[K]> } : T;
@@ -38,7 +42,15 @@ type Numbered<T> = T extends Service ? number : T extends object ? { readonly [K
 type SentOutcome = Numbered<Pick<Outcome, 'interrupted' | 'lost' | 'unprotected' | 'recovery' | 'losingData'>> &
   Pick<
     TableOutcome,
-    'id' | 'effects' | 'ofApplications' | 'faults' | 'actions' | 'isAfterSettling' | 'dataAtRisk' | 'applications'
+    | 'id'
+    | 'concerns'
+    | 'effects'
+    | 'ofApplications'
+    | 'faults'
+    | 'actions'
+    | 'isAfterSettling'
+    | 'dataAtRisk'
+    | 'applications'
   >;
 
 function effectsOnApplications(cluster: Cluster, outcomes: readonly Outcome[]): readonly Effect[] {
@@ -56,6 +68,7 @@ function toSent(cluster: Cluster, id: string, outcome: Outcome, others: readonly
   const { faults, actions, isAfterSettling, dataAtRisk, interrupted, lost, unprotected, recovery } = outcome;
   return {
     id,
+    concerns: [],
     effects: worstEffects([...others, outcome]),
     ofApplications: effectsOnApplications(cluster, [...others, outcome]),
     faults,
@@ -189,7 +202,12 @@ export function* failureEffects(
     const sent = toSent(cluster, positions.join('+'), worst, outcomes);
     if (!set[0] || set.length > 1) return sent;
     const planned = yield* plannedEffects(simulator, set[0], outcomes, { done, found: undefined });
-    return { ...sent, effects: sent.effects.map(planned), ofApplications: sent.ofApplications.map(planned) };
+    return {
+      ...sent,
+      concerns: concernsOfOutcomes(cluster, outcomes),
+      effects: sent.effects.map(planned),
+      ofApplications: sent.ofApplications.map(planned),
+    };
   }
   const combined = [...faults.entries()].filter(([, { kind }]) => !alone.includes(kind)).map(([position]) => position);
   for (let size = 1; size <= request.failures; size += 1)

@@ -1,15 +1,17 @@
 /** Gives the effects in the table of failure tolerance the times that Targets counts. */
+import type { Member } from '../../model/applications';
 import { memberOfSubject } from '../../run/applications';
-import { outageLengthsIn } from '../failures/applications';
+import { outageLengthsIn, serviceOfMember } from '../failures/applications';
 import type { Fault } from '../failures/faults';
 import type { Effect } from '../failures/outcome';
+import type { Service } from '../failures/services';
 import type { FailureSimulator, FailureOutcome } from '../failures/simulator';
 import { hasCopies } from '../recovery/copy-uses';
 import { later, keepsRunning } from '../recovery/option';
 import { RecoveryPlan } from '../recovery/plan/plan';
-import { missedRtoOf, scopeOf } from '../recovery/scope';
-import { SimulatedRecovery, isDataOwner } from '../recovery/simulated';
+import { SimulatedRecovery } from '../recovery/simulated';
 import { timedRecovery } from '../recovery/timed-runs';
+import { exceededRtos } from '../result/rto';
 
 /** Returns a function that adds the workloads, the RTO and the way from a copy to an effect of a single fault. */
 export function* plannedEffects<Progress>(
@@ -27,6 +29,12 @@ export function* plannedEffects<Progress>(
       new RecoveryPlan(new SimulatedRecovery(simulator, outcome, yield* timedRecovery(simulator, outcome, progress))),
     );
   const lengths = outcomes.map(({ run }) => outageLengthsIn(cluster, run, atRest.run));
+  // The roles of a guest cluster have no column of their own.
+  const missedRtos = new Map<Service | Member, number>(
+    outcomes
+      .flatMap(({ run }) => exceededRtos(run, cluster))
+      .map(({ holder, rto_ms }) => [serviceOfMember(cluster, holder) ?? holder, rto_ms]),
+  );
   return (effect) => {
     const service = services[effect.service];
     const member = service
@@ -44,8 +52,6 @@ export function* plannedEffects<Progress>(
       effect.outage_ms,
       ...lengths.map((lengthOf) => lengthOf(member)).filter(Number.isFinite),
     );
-    const isJudged = hasTargets && (member.kind === 'application' || isDataOwner(member));
-    const missedRto_ms = isJudged ? missedRtoOf(cluster, member, scopeOf(cluster, fault), outage_ms) : undefined;
-    return { ...effect, outage_ms, missedRto_ms };
+    return { ...effect, outage_ms, missedRto_ms: missedRtos.get(service ?? member) };
   };
 }

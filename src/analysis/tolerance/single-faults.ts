@@ -24,6 +24,9 @@ import {
 import type { Service } from '../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
+import type { Concern } from '../result/mark';
+import { exceededRtos, type TimedDowntime } from '../result/rto';
+import { concernsOfOutcomes } from './concerns';
 import { checkNodeFailures } from './node-failures';
 import { worstWithRecovery } from './recoverable';
 
@@ -43,6 +46,9 @@ export interface SingleFault extends Outcome {
   readonly outdatedOn: readonly string[];
   /** After the loss of a link that either site could survive: the name of the one that keeps quorum in the run. */
   readonly continuingSite: string | undefined;
+  /** What keeps its runs from being green. Both are empty without the option `findsConcerns`. */
+  readonly concerns: readonly Concern[];
+  readonly exceededRtos: readonly TimedDowntime[];
 }
 
 /** The single faults of a design. */
@@ -106,6 +112,8 @@ interface SingleFaultOptions {
   readonly isTried?: ((fault: Fault) => boolean) | undefined;
   /** Whether to search for the steps of an administrator, which takes further runs. */
   readonly searchesSteps?: boolean;
+  /** Whether to find what the mark of each fault needs. */
+  readonly findsConcerns?: boolean;
   /** Whether a pool of Storage Spaces Direct also fails as a whole. */
   readonly includesPools?: boolean;
   /** Whether the interruption of a virtual machine lasts until its workloads have started. */
@@ -127,6 +135,7 @@ export function* listSingleFaults(
   {
     isTried = () => true,
     searchesSteps = false,
+    findsConcerns = false,
     includesPools = false,
     includesWorkloads = false,
     readOutcome,
@@ -165,6 +174,8 @@ export function* listSingleFaults(
       stillDown: allDown(simulated).filter((service) => !runsAtRest(service)),
       outdatedOn: looksHarmless ? holdersOfOutdated(simulator, simulated) : [],
       continuingSite: fault.kind === 'link' ? siteThatContinues(simulator, simulated, fault) : undefined,
+      concerns: findsConcerns ? concernsOfOutcomes(cluster, outcomes) : [],
+      exceededRtos: findsConcerns ? outcomes.flatMap(({ run }) => exceededRtos(run, cluster)) : [],
     };
     results.push(result);
     onOutcome?.(result, simulated);
@@ -191,7 +202,11 @@ export function* designFailures(
   simulator: FailureSimulator,
   options: Pick<SingleFaultOptions, 'includesWorkloads' | 'onOutcome'> = {},
 ): Generator<Progress, DesignFailures, undefined> {
-  const single = yield* listSingleFaults(simulator, faultKinds, { ...options, searchesSteps: true });
+  const single = yield* listSingleFaults(simulator, faultKinds, {
+    ...options,
+    searchesSteps: true,
+    findsConcerns: true,
+  });
   return { ...single, notTolerated: yield* findNotTolerated(simulator) };
 }
 

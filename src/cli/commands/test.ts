@@ -27,7 +27,8 @@ import {
 import { describeScenarioQuestion, scenarioQuestionViews } from '../../presentation/questions/scenarios';
 import { assumedOfDesign, assumedOfRestarts } from '../../presentation/result/assumptions';
 import { caveatsOfRun } from '../../presentation/result/caveats';
-import { describeRefusal, describeResult } from '../../presentation/result/headline';
+import { cautionTexts, describeRefusal } from '../../presentation/result/cautions';
+import { describeResult } from '../../presentation/result/headline';
 import { describeUntestedScenario } from '../../presentation/result/untested';
 import type { Run } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
@@ -48,6 +49,8 @@ function withNotes(cluster: Cluster, run: Run, result: ScenarioResult, strict: b
   const notes = [
     ...questions.map(describeScenarioQuestion),
     ...runResult(cluster, run).refused.map(describeRefusal),
+    ...cautionTexts(cluster, run, ['failed_move', 'exceeded_rto', 'ignored_value']),
+    ...(untested === undefined ? cautionTexts(cluster, run, ['lucky_vote']) : []),
     ...(result.passed ? assumedOfDesign(cluster, run) : []),
     ...assumedOfRestarts(run),
     ...caveatsOfRun(cluster, run),

@@ -12,7 +12,7 @@ import type { Run, Subject, SubjectKind } from '../../run/trace';
 import type { WaitReason } from '../../run/waits';
 import { capitalised, formatSome, paragraph } from '../../util/text';
 import { atNewAddress, describeWhyUntested } from '../assumptions';
-import { describeRefusal } from '../result/headline';
+import { cautionTexts, describeRefusal } from '../result/cautions';
 import { describeMoved } from '../result/moved';
 import { describeInterrupted, reasonsOfDown } from '../result/reasons';
 
@@ -62,6 +62,7 @@ function cautions(cluster: Cluster, run: Run): readonly string[] {
     before.length > 0 ? `${namesOf(before)} ${before.length === 1 ? 'is' : 'are'} down before the failure.` : '',
     ...atNewAddress(cluster, namesInOtherSubnet(cluster, run)).map(({ text }) => text),
     ...refused.slice(0, maxNotes).map(describeRefusal),
+    ...cautionTexts(cluster, run, ['failed_move', 'lucky_vote', 'exceeded_rto', 'ignored_value']),
   ].filter((text) => text !== '');
 }
 

@@ -7,7 +7,8 @@ import type { FailurePreview } from '../../diagram/preview';
 import type { Cluster } from '../../model/cluster';
 import type { Run } from '../../run/trace';
 import { capitalised, formatNumber } from '../../util/text';
-import { formatAffected } from '../result/headline';
+import { cautionTexts } from '../result/cautions';
+import { formatAffected } from '../result/subjects';
 import { describeOutageReason, describeResiliencyWait, reasonsOfDown } from '../result/reasons';
 import { impactNotes, isDownBefore } from './notes';
 
@@ -43,6 +44,8 @@ export function previewReason(cluster: Cluster, run: Run, notes: readonly Impact
     result.outcome.untested !== undefined ||
     (note?.mark === 'green' && result.applications.length === 0 && cluster.applications.all.length > 0);
   if (!longest || (note && isNoteTheReason)) return { reason: note?.text ?? '', otherNotes };
+  const [caution] = result.staysDown ? [] : cautionTexts(cluster, run, ['lucky_vote', 'exceeded_rto']);
+  if (caution) return { reason: caution, otherNotes: notes.filter(({ text }) => text !== caution) };
   const [outage, second] = longest.outages;
   const wait = outage && !second && result.down.length === 0 ? describeResiliencyWait(run, outage) : undefined;
   const reason = wait ?? `${longest.subject.name} ${describeOutageReason(run, longest, result.reasonOf(longest))}.`;

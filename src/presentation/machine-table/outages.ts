@@ -23,7 +23,7 @@ function outageCell(service: Service, result: SingleFault | undefined): MachineC
   if (!result || result.notTested.includes(service))
     return { text: 'not tested', state: 'pending', amount: endless - 2 };
   const [text, amount] = effect ? [formatRounded(effect.outage_ms), effect.outage_ms] : ['no outage', 0];
-  if (effect?.missedRto_ms !== undefined) return { text: `${text}, misses its RTO`, state: 'failed', amount };
+  if (effect?.missedRto_ms !== undefined) return { text: `${text}, misses its RTO`, state: 'pending', amount };
   if (result.losingData.includes(service)) return { text: `${text}, data may be lost`, state: 'pending', amount };
   // An outage is never shown as good: it can be too long for an application that needs the virtual machine.
   return { text, state: effect ? 'information' : 'online', amount };

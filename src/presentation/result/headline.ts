@@ -2,12 +2,12 @@
 
 import type { Outcome } from '../../analysis/failures/outcome';
 import { downReasonTexts } from '../../analysis/failures/reasons';
-import type { ServiceKind } from '../../analysis/failures/services';
-import { namesLosingData, describeState, formatServiceCount, serviceNouns } from '../../analysis/failures/wording';
+import { describeState, formatApplications } from '../../analysis/failures/wording';
 import type { Recovery } from '../../analysis/recovery/recovery';
 import { siteKeepingQuorum } from '../../analysis/result/links';
+import type { Mark } from '../../analysis/result/mark';
 import { movedRoles } from '../../analysis/result/moved';
-import { runResult, type Affected, type Mark, type RunResult } from '../../analysis/result/result';
+import { runResult, type Affected, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { ResultNote } from '../../protocol/result';
@@ -17,15 +17,14 @@ import { lostResourcesOfPartialRole, remainingServicesOf } from '../../run/parti
 import { endState } from '../../run/state';
 import { downSubjectsOf } from '../../run/status/statuses';
 import { locationOfSubject } from '../../run/subjects';
-import { formOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import type { Run, Subject, TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
 import { groupBy } from '../../util/arrays';
-import { capitalised, countOf, formatCount, formatList, formatSome, paragraph } from '../../util/text';
+import { capitalised, countOf, formatSome, paragraph } from '../../util/text';
 import { isClusterStop } from '../timeline/phases';
-import { describeWhyUntested } from '../assumptions';
 import { fittingHeadline } from '../headline-length';
-import { describeUntestedApplications } from '../without-host';
 import { leadWithApplications, type ResultTexts } from './applications';
+import { cautionsOfRun, describeFailedExpectations, maxNotes, type Caution } from './cautions';
 import { caveatsOfRun } from './caveats';
 import { describeMoved } from './moved';
 import {
@@ -39,42 +38,19 @@ import {
 } from './reasons';
 import {
   describeAsynchronousPrimaries,
-  describeLosses,
   describeOnlyCopies,
   describeOutdatedReplicas,
-  describeResumed,
   describeSteps,
   describeWaits,
   isForcedWithoutOutage,
 } from './recovered';
+import { describeExcessOfHeadline } from './rto';
+import { formatAffected, formatSubjects, withVerb } from './subjects';
 
 interface ResultWords extends ResultTexts {
   readonly mark: Mark;
   /** What the headline and the sentence have no space for. */
   readonly notes: readonly ResultNote[];
-}
-
-/** Maximum number of notes of one kind. */
-const maxNotes = 5;
-
-/** Returns `A`, `A and B`, `12 VMs` or `3 roles and 1 workload`. */
-function formatSubjects(subjects: readonly Subject[], maxNames = 2): string {
-  if (subjects.length <= maxNames) return formatList(subjects.map(({ name }) => name));
-  const services = subjects.filter((one): one is Subject & { kind: ServiceKind } => one.kind in serviceNouns);
-  const workloads = subjects.length - services.length;
-  return formatList([
-    ...(services.length > 0 ? [formatServiceCount(services, 'VM')] : []),
-    ...(workloads > 0 ? [formatCount(workloads, 'workload')] : []),
-  ]);
-}
-
-export function formatAffected(affected: readonly Affected[]): string {
-  return formatSubjects(affected.map(({ subject }) => subject));
-}
-
-/** Returns `A stops`, `A and B stop` or `12 VMs stop`. */
-export function withVerb(subjects: readonly Subject[], singular: string, plural: string): string {
-  return `${formatSubjects(subjects)} ${subjects.length === 1 ? singular : plural}`;
 }
 
 function namesOf(affected: readonly Affected[]): string {
@@ -122,95 +98,6 @@ export function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down:
     headline: isCounted ? `The cluster stopped: ${present} of ${countOf(votes, 'vote')}, ${needed} needed` : stop.text,
     sentence: `${sentences.join('. ')}.`,
   };
-}
-
-/** Something that keeps a result from being green: `brief` ends a headline, `text` is a sentence. */
-interface Caution {
-  readonly brief: string;
-  readonly text: string;
-  readonly isAboutUntested?: true;
-}
-
-/** Says which action was refused, and why. */
-export function describeRefusal({ action, refusal }: RunResult['refused'][number]): string {
-  return `“${action.text}” was refused. ${refusal.text}.`;
-}
-
-/** Returns the cautions about the events from `first` to `last`, the most serious first. */
-export function cautionsIn(cluster: Cluster, run: Run, first = 1, last = Infinity): readonly Caution[] {
-  const result = runResult(cluster, run);
-  const isIn = ({ id }: TraceEvent): boolean => first <= id && id <= last;
-  const losses = result.dataLoss.filter(isIn);
-  const refused = result.refused.filter(({ action }) => isIn(action));
-  const steps = result.recoverySteps.filter(isIn);
-  const isForced = steps.some((step) => formOf(step) === 'force quorum');
-  const otherSteps = isForcedWithoutOutage(run, steps) ? 'a failover was forced' : 'an administrator had to step in';
-  return [
-    ...(losses.length === 0
-      ? []
-      : [{ brief: 'data may be lost', text: describeLosses(cluster, run, losses, steps.length > 0) }]),
-    ...refused.slice(0, maxNotes).map((one) => ({
-      brief: `${refused.length === 1 ? 'an action was' : `${refused.length} actions were`} refused`,
-      text: describeRefusal(one),
-    })),
-    ...(steps.length === 0
-      ? []
-      : [
-          {
-            brief: isForced ? 'quorum had to be forced' : otherSteps,
-            text: describeSteps(run, steps),
-          },
-        ]),
-  ];
-}
-
-function describeFailedExpectations({ verdicts }: Run, { failedExpectations }: RunResult): string {
-  return `${verdicts.length === 1 ? 'the expectation' : `${failedExpectations} of ${verdicts.length} expectations`} failed`;
-}
-
-/** Names who may lose data, unless that is just what has failed over. */
-function describeLosingData(outcome: Outcome): readonly string[] {
-  const names = namesLosingData(outcome);
-  const isKnown = names.every((name) => outcome.dataAtRisk.includes(name));
-  return isKnown ? [] : [`${describeState('data', formatSome(names, maxNotes), names.length)}.`];
-}
-
-function cautionsBesideMachines({ besideMachines }: RunResult): readonly Caution[] {
-  if (besideMachines.length === 0) return [];
-  const down = besideMachines.filter(({ outage_ms }) => outage_ms === Infinity);
-  const names = (down.length > 0 ? down : besideMachines).map(({ name }) => name);
-  const who = formatSome(names, 2);
-  const brief = down.length > 0 ? describeState('down', who, names.length) : `${who} stopped for a time`;
-  const text = `The outage of ${who} is not counted, because only the virtual machines of a role are tested. Give other services a role of their own.`;
-  return [{ brief, text }];
-}
-
-function cautionsOfRun(cluster: Cluster, run: Run, result: RunResult): readonly Caution[] {
-  const { untested } = result.outcome;
-  const late = result.downAtStart.map(({ subject }) => subject);
-  const limit = run.bounded ? 'at the maximum number of events' : `after ${formatRounded(run.end_ms)}`;
-  const failed = run.verdicts.find(({ passed }) => !passed);
-  const brief = describeFailedExpectations(run, result);
-  const [withoutHost, notTested = ''] = describeUntestedApplications(cluster);
-  return [
-    ...cautionsIn(cluster, run),
-    ...[...describeLosingData(result.outcome), ...describeResumed(run, result.dataLoss)].map((text) => ({
-      brief: 'data may be lost',
-      text,
-    })),
-    ...(untested
-      ? [{ brief: 'a failure is not tested', text: describeWhyUntested(untested), isAboutUntested: true as const }]
-      : []),
-    ...cautionsBesideMachines(result),
-    ...(withoutHost ? [{ brief: notTested, text: `${withoutHost}. Expectations count such a VM as off.` }] : []),
-    ...(late.length > 0
-      ? [{ brief: 'not everything ran at the start', text: `${withVerb(late, 'is', 'are')} down before any failure.` }]
-      : []),
-    ...(result.isCutShort
-      ? [{ brief: 'the run is incomplete', text: `The run was stopped ${limit}. More would have happened.` }]
-      : []),
-    ...(failed ? [{ brief, text: `Expected ${failed.text}, but found: ${failed.detail}.` }] : []),
-  ];
 }
 
 /** Says why services stay down: one sentence for each reason. */
@@ -317,10 +204,29 @@ function nodeAfterResourceFault({ input }: Run, { affected, reasonOf }: RunResul
   return reason.kind === 'interrupted' ? reason.movedTo : undefined;
 }
 
-function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | undefined): ResultWords {
+/** A known outage comes first. What is not tested can only make it longer. */
+function describeUntestedRun({ applications, affected }: RunResult): string {
+  const isCaused = ({ outages, outage_ms }: Affected): boolean =>
+    outage_ms < Infinity && outages.some(({ began }) => began !== null);
+  const known = (applications.some(isCaused) ? applications : affected).filter(isCaused);
+  if (!known[0]) return 'The design does not say what this failure does';
+  const length = formatRounded(known[0].outage_ms);
+  const alike = known.filter(({ outage_ms }) => formatRounded(outage_ms) === length);
+  const who = applications.some(isCaused)
+    ? formatApplications(alike.map(({ subject }) => subject))
+    : formatAffected(alike);
+  const rest = `for at least ${length}; not all is tested`;
+  return fittingHeadline(`${who} ${alike.length === 1 ? 'is' : 'are'} down ${rest}`, `An outage lasts ${rest}`);
+}
+
+function describeServicesOfRun(
+  cluster: Cluster,
+  run: Run,
+  recovery: Recovery | undefined,
+  cautions: readonly Caution[],
+): ResultWords {
   const result = runResult(cluster, run);
   const { mark, affected, outcome } = result;
-  const cautions = cautionsOfRun(cluster, run, result);
   const moved = movedRoles(cluster, run);
   const notesOf = (some: readonly Pick<Caution, 'text'>[]) =>
     some.map(({ text }): ResultNote => ({ mark: 'amber', text }));
@@ -359,8 +265,7 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
     sentence: paragraph(first.text, affected.length === 0 && describeMoved(moved)),
     notes: notesOf(others),
   };
-  if (first.isAboutUntested)
-    return { ...words, label: 'Not tested', headline: 'The design does not say what this failure does' };
+  if (first.concern === 'untested') return { ...words, label: 'Not tested', headline: describeUntestedRun(result) };
   if (affected.length === 0 && result.besideMachines.length > 0) {
     const running = 'The virtual machines keep running';
     return {
@@ -390,22 +295,33 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
 }
 
 /** Says in a few words why the services keep a result from being green; undefined if they do not. */
-function reservationOf(cluster: Cluster, run: Run): string | undefined {
+function reservationOf(cluster: Cluster, run: Run, cautions: readonly Caution[]): string | undefined {
   const result = runResult(cluster, run);
   if (!result.isClusterRunning) return 'the cluster stopped';
-  return result.down.length > 0
-    ? describeRed(cluster, run, result, undefined).brief
-    : cautionsOfRun(cluster, run, result)[0]?.brief;
+  return result.down.length > 0 ? describeRed(cluster, run, result, undefined).brief : cautions[0]?.brief;
 }
 
 /** Puts the result of a run into words. `recovery`: its steps, once they are known. */
 export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery): ResultWords {
-  const words = describeServicesOfRun(cluster, run, recovery);
+  const cautions = cautionsOfRun(cluster, run);
+  const excess = cautions[0]?.concern === 'exceeded_rto' ? describeExcessOfHeadline(cluster, run) : undefined;
+  // The excess refers to the time in the headline, so no caution may come between them.
+  const inHeadline = excess ? [] : cautions;
+  const inNotes = excess ? cautions.slice(1).map(({ text }) => text) : [];
+  const words = describeServicesOfRun(cluster, run, recovery, inHeadline);
   const hasApplications = cluster.applications.all.length > 0;
   const texts = hasApplications
-    ? leadWithApplications(cluster, run, recovery, words, reservationOf(cluster, run))
+    ? leadWithApplications(cluster, run, recovery, words, reservationOf(cluster, run, inHeadline))
     : words;
   const site = runResult(cluster, run).isClusterRunning ? siteKeepingQuorum(cluster, run) : undefined;
-  const notes = [...words.notes, ...caveatsOfRun(cluster, run).map((text): ResultNote => ({ mark: 'amber', text }))];
-  return { ...words, ...texts, notes, sentence: paragraph(site && `Site ${site.name} kept quorum.`, texts.sentence) };
+  const notes = [
+    ...words.notes,
+    ...[...inNotes, ...caveatsOfRun(cluster, run)].map((text): ResultNote => ({ mark: 'amber', text })),
+  ];
+  return {
+    ...words,
+    ...texts,
+    notes,
+    sentence: paragraph(excess, site && `Site ${site.name} kept quorum.`, texts.sentence),
+  };
 }

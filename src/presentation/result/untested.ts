@@ -16,6 +16,8 @@ export function describeUntestedScenario(cluster: Cluster, run: Run): string | u
   if (found.kind === 'refused') return `${expectation} does not test “${found.action.text}”, which was refused.`;
   if (found.kind === 'too_early')
     return `${expectation} is checked before “${found.action.text}” can have an effect. Expect something of the time after that action.`;
+  if (found.kind === 'lucky_vote')
+    return `${expectation} fails if dynamic quorum takes the vote from ${found.node.name}. Windows chooses that node at random.`;
   if (found.kind === 'may_not_start')
     return `${expectation} only holds if all roles can start. ${found.warning.message}`;
   return found.kind === 'no_services'

@@ -6,7 +6,7 @@ import { formatRounded } from '../../model/duration';
 import type { Run, TraceEvent } from '../../run/trace';
 import { firstWithStorageResiliency } from '../../simulation/rules';
 import { countOf, formatSome } from '../../util/text';
-import { withVerb } from '../result/headline';
+import { withVerb } from '../result/subjects';
 
 function guestNameOf({ subject }: TraceEvent): string | undefined {
   return subject.kind === 'guest_cluster' ? subject.name : subject.cluster;

@@ -11,7 +11,9 @@ import { subjectKey, type Outage, type Run, type Subject } from '../../run/trace
 import { groupBy } from '../../util/arrays';
 import { formatSome } from '../../util/text';
 import { applicationsDownAt } from '../result/applications';
-import { cautionsIn, describeResult, describeStop, withVerb } from '../result/headline';
+import { cautionsIn } from '../result/cautions';
+import { describeResult, describeStop } from '../result/headline';
+import { withVerb } from '../result/subjects';
 import { describeBack } from '../result/reasons';
 import { isClusterStop, type Phase } from './phases';
 

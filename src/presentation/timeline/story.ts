@@ -12,7 +12,7 @@ import { groupBy } from '../../util/arrays';
 import { countOf, formatList, formatSome, paragraph } from '../../util/text';
 import { fitsHeadline } from '../headline-length';
 import { describeApplicationsBack, describeApplicationsSince } from '../result/applications';
-import { withVerb } from '../result/headline';
+import { withVerb } from '../result/subjects';
 import { actionVerbs, describeAction, describeRefused, subjectName, verbOf } from './actions';
 import { describeGuestStops, describePauses, pausesAt } from './interruptions';
 import { describeEnd, describeOutcome, outagesBeginningIn, subjectsIn, type PhaseWords } from './outcome';

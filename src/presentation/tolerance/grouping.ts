@@ -49,7 +49,7 @@ function effectNames(
       const effects = new Set(
         allEffectsOf(failure).map((effect) => `${columnOf.get(effect.service) ?? ''}:${levelOf(effect)}`),
       );
-      const key = `${kindOf(failure)} ${[...effects].toSorted().join(' ')}`;
+      const key = `${kindOf(failure)} ${failure.concerns.join()} ${[...effects].toSorted().join(' ')}`;
       numbers.set(key, numbers.get(key) ?? numbers.size);
       return [failure, String(numbers.get(key))];
     }),

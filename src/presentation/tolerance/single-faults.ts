@@ -19,7 +19,9 @@ import {
   outcomeRow,
 } from '../../analysis/failures/wording';
 import { triedLocationKinds } from '../../analysis/questions/survival';
+import { markOf, type Concern } from '../../analysis/result/mark';
 import { applicationLossesIn } from '../../analysis/tolerance/application-losses';
+import { concernsOfSubject } from '../../analysis/tolerance/concerns';
 import { untestedNodeSets } from '../../analysis/tolerance/required';
 import {
   partsOfPoints,
@@ -31,9 +33,11 @@ import type { Cluster } from '../../model/cluster';
 import type { Assumption } from '../../protocol/assumptions';
 import type { SingleFaultRow } from '../../protocol/overview';
 import { distinct, groupBy, present } from '../../util/arrays';
-import { formatCount, formatList, formatSome } from '../../util/text';
+import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { designAssumptions, redundantData, skippedKinds, untestedFailures, describeWhyUntested } from '../assumptions';
+import { describeMissingRto } from '../result/rto';
 import { faultLabel, formatAction } from '../verdict';
+import { concernRemarks } from './concerns';
 import { designVerdict, type DesignVerdict } from './design-verdict';
 import { pluralOfKind } from './verdict';
 
@@ -107,11 +111,22 @@ function describeShortage({ lost, unprotected, recovery, dataAtRisk }: SingleFau
   return isMemory && !recovery && dataAtRisk.length === 0 ? ': not enough memory' : '';
 }
 
+/** Names the most serious concern that the words for an outcome leave out. */
+function describeConcern(concerns: readonly Concern[]): string {
+  const concern = concerns.find((candidate) => candidate !== 'data_loss' && candidate !== 'untested');
+  return concern ? ` (${concernRemarks[concern]})` : '';
+}
+
+function describeConcernOfFault(result: SingleFault): string {
+  if (levelOf(result) === 'staysDown') return '';
+  return describeConcern(result.concerns);
+}
+
 /** An outcome that needs the placement after load balancing says so, because the diagram shows the placement as written. */
 function describeResult(result: SingleFault, total: number): string {
   const stillDown = describeStillDown(result);
   const condition = result.continuingSite === undefined ? '' : ` (if ${result.continuingSite} keeps quorum)`;
-  return `${describePlacement(result)}${outcomeRow(result, total)}${describeShortage(result)}${describeOutdated(result)}${stillDown && `; ${stillDown}`}${condition}`;
+  return `${describePlacement(result)}${outcomeRow(result, total)}${describeShortage(result)}${describeConcernOfFault(result)}${describeOutdated(result)}${stillDown && `; ${stillDown}`}${condition}`;
 }
 
 /** Decides between faults that are equally bad for the services. */
@@ -119,33 +134,38 @@ function longestOfApplications({ applications }: Outcome): number {
   return applications.reduce((longest, { outage_ms }) => Math.max(longest, Math.min(outage_ms, Number.MAX_VALUE)), 0);
 }
 
+function detailOf({ untested, notTested, isAfterSettling, lostAsWritten, exceededRtos }: SingleFault): string {
+  if (untested && notTested.length > 0) return describeWhyUntested(untested);
+  return paragraph(
+    exceededRtos.length > 0 && `${describeMissingRto(exceededRtos)}.`,
+    isAfterSettling &&
+      `The outcome ${lostAsWritten.length > 0 ? 'differs' : 'is worst'} ${afterSettling}: the load balancer can move virtual machines to other nodes than the diagram shows.`,
+  );
+}
+
 function rowOf(cluster: Cluster, alike: readonly [SingleFault, ...SingleFault[]], total: number): SingleFaultRow {
   const worst =
     worstOutcome(alike.toSorted((left, right) => longestOfApplications(right) - longestOfApplications(left))) ??
     alike[0];
-  const { fault, actions, isAfterSettling, untested, notTested } = worst;
+  const { fault, actions } = worst;
   const isAsWritten = worst.lostAsWritten.length > 0;
   const text = describeResult(worst, total);
   const isSame = alike.every((one) => describeResult(one, total) === text);
   const own = new Set(allDown(worst));
   const others = distinct(alike.flatMap((one) => allDown(one))).filter((service) => !own.has(service));
   const rest = others.length > 0 ? `; others affect ${formatServiceNames(others, 2)}` : '';
+  const outcome = alike.some(({ stillDown }) => stillDown.length > 0) ? 'staysDown' : levelOf(worst);
   return {
     label:
       alike.length > 1
         ? `Any of ${formatCount(alike.length, fault.kind, pluralOfKind(fault.kind))}`
         : faultLabel(cluster, fault),
     faults: alike.map(({ fault: { kind, name } }) => ({ kind, name })),
-    outcome: alike.some(({ stillDown }) => stillDown.length > 0) ? 'staysDown' : levelOf(worst),
+    outcome,
     text: isSame ? text : `${text} (worst: ${fault.name})${rest}`,
     needsAdministrator: worst.recovery !== undefined,
-    ...(worst.dataAtRisk.length > 0 && levelOf(worst) !== 'staysDown' && { mayLoseData: true }),
-    detail:
-      untested && notTested.length > 0
-        ? describeWhyUntested(untested)
-        : isAfterSettling
-          ? `The outcome ${isAsWritten ? 'differs' : 'is worst'} ${afterSettling}: the load balancer can move virtual machines to other nodes than the diagram shows.`
-          : '',
+    mark: markOf(outcome === 'staysDown', worst.concerns),
+    detail: detailOf(worst),
     action: actions.map((one) => formatAction(isAsWritten ? { ...one, time_ms: 0 } : one)).join(),
   };
 }
@@ -181,6 +201,7 @@ export function singleFaultRows(
     [
       one.fault.kind,
       levelOf(one),
+      describeConcernOfFault(one),
       ...[one.down.length, one.recovery?.steps, one.dataAtRisk.length, isAnyApplicationDown(one)].map(Boolean),
     ].join(),
   );
@@ -208,8 +229,24 @@ function describeCase(effect: ApplicationCase | undefined): string {
   return `${effect.isAfterSettling ? 'After rebalancing: ' : ''}${describeApplications([effect]) || 'No outage'}${effect.mayLoseData ? '; data may be lost' : ''}`;
 }
 
+function concernsOfApplication(
+  { applicationCases, concerns, exceededRtos }: SingleFault,
+  name: string,
+): readonly Concern[] {
+  const effect = applicationCases.get(name);
+  if (effect?.outage_ms === Infinity) return [];
+  return concernsOfSubject(concerns, {
+    data_loss: effect?.mayLoseData === true,
+    untested: effect?.isTested === false,
+    exceeded_rto: exceededRtos.some(({ holder }) => holder.kind === 'application' && holder.name === name),
+  });
+}
+
 function rowsOfApplication(cluster: Cluster, results: readonly SingleFault[], name: string): readonly SingleFaultRow[] {
-  const byText = groupBy(results, ({ applicationCases }) => describeCase(applicationCases.get(name)));
+  const byText = groupBy(
+    results,
+    (result) => describeCase(result.applicationCases.get(name)) + describeConcern(concernsOfApplication(result, name)),
+  );
   const rows = [...byText].map(([text, alike]) => {
     const [{ fault, applicationCases, untested }] = alike;
     const effect: Partial<ApplicationCase> = applicationCases.get(name) ?? {};
@@ -225,7 +262,7 @@ function rowsOfApplication(cluster: Cluster, results: readonly SingleFault[], na
         outage_ms === Infinity ? 'staysDown' : !isTested ? 'notTested' : outage_ms > 0 ? 'interrupted' : 'keepsRunning',
       text,
       needsAdministrator,
-      ...(effect.mayLoseData && outage_ms < Infinity && { mayLoseData: true }),
+      mark: markOf(outage_ms === Infinity, concernsOfApplication(alike[0], name)),
       detail: untested && !isTested ? describeWhyUntested(untested) : '',
       action: actions.map(formatAction).join(),
     };

@@ -23,6 +23,7 @@ import {
   serviceNouns,
 } from '../../analysis/failures/wording';
 import { describeStatus } from '../../analysis/targets/wording';
+import { concernsOfSubject } from '../../analysis/tolerance/concerns';
 import { allEffectsOf, servicesDown, type EffectsPlan, type TableOutcome } from '../../analysis/tolerance/effects';
 import { formatRounded, formatRoundedUp } from '../../model/duration';
 import type { Application } from '../../model/elements';
@@ -31,6 +32,7 @@ import type { ToleranceCell, ToleranceColumn, ToleranceRow, ToleranceTable } fro
 import { groupBy, present } from '../../util/arrays';
 import { formatNumber } from '../../util/text';
 import { faultLabel } from '../verdict';
+import { concernRemarks } from './concerns';
 import { groupTable, type TableGrouping } from './grouping';
 import { downtimeView, singlePointList } from './lists';
 import { pluralOfKind, toleranceAssumptions, toleranceVerdict, untestedIn, type ToleranceResults } from './verdict';
@@ -62,7 +64,7 @@ function describeFromCopies(effects: readonly Effect[]): string {
 /** A cell shows the worst of the effects on the services of its column, which are given in that order. */
 function cellOf(
   results: ToleranceResults,
-  { lost }: Outcome,
+  { lost, concerns, untested }: TableOutcome,
   column: number,
   effects: readonly [Effect, ...Effect[]],
 ): ToleranceCell {
@@ -78,6 +80,11 @@ function cellOf(
   const late = subjectsOf(effects.filter(({ missedRto_ms }) => missedRto_ms !== undefined)).flat();
   const isAfterSettling = worst.every((effect) => effect.isAfterSettling);
   const isBack = level === 'interrupted';
+  const [concern] = concernsOfSubject(isBack ? concerns : [], {
+    data_loss: losing.length > 0,
+    untested: isBack && untested !== undefined,
+    exceeded_rto: isBack && late.length > 0,
+  });
   return {
     column,
     tone: isBack ? 'restarts' : level,
@@ -91,6 +98,7 @@ function cellOf(
       (isAfterSettling ? `, ${afterSettling}` : '') +
       describeFromCopies(worst),
     ...(isAfterSettling && !isBack && { isAfterSettling }),
+    ...(concern && { warning: concernRemarks[concern] }),
     ...(late.length > 0 && {
       late: `${formatServiceNames(late, maxNames)} ${describeStatus('missed', late.length, 'the RTO')}`,
     }),

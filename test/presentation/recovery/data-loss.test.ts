@@ -19,7 +19,7 @@ describe('a replica of a disk that takes over by itself', () => {
     const { mark, headline } = describeResult(...runOf(design, 'at 0s fail site North'));
     const { rows } = runToEnd(simulateSingleFaults(designOf(design))).overview;
     const row = rows.find(({ faults }) => faults[0]?.name === 'North');
-    expect(row?.mayLoseData === true).toBe(mayLoseData);
+    expect(row?.mark).toBe(mark);
     const warnings = [
       headline,
       row?.text ?? '',

@@ -19,8 +19,8 @@ function resultOf({ cluster, run }: SimulatedRun): RunResult {
 }
 
 function passes(simulated: SimulatedRun): boolean {
-  const { mark, failedExpectations } = resultOf(simulated);
-  return mark !== 'red' && failedExpectations === 0;
+  const { staysDown, failedExpectations } = resultOf(simulated);
+  return !staysDown && failedExpectations === 0;
 }
 
 function applicationsDown({ applications }: RunResult): readonly Affected[] {

@@ -158,7 +158,7 @@ describe('the cells of the table', () => {
   });
 
   it.each([
-    ['3m', 'failed', true],
+    ['3m', 'pending', true],
     ['1h', 'information', false],
   ])('hold the outage to an RTO of %s', (rto, state, isMissed) => {
     const text = `${fourMachines.replace('owner = H1', 'owner = H1  tier = Gold')}tier Gold { rto = ${rto} }`;
