@@ -155,7 +155,7 @@ describe('the phases of a run', () => {
     ['twoNodes', '0s fail disk LUN1', 'Fails, Detected, Fails over, Stays down', 'failed', 'VM1 stays down'],
     ['twoNodes', '0s fail workload "Order entry"', 'Fails', 'failed', 'Order entry stays down'],
     ['twoNodes', '0s fail node HostA, 2m fail witness', 'HostA fails, Detected, Fails over, Available, Witness fails, Stops', 'failed', 'The cluster stopped: 1 of 3 votes, 2 needed'],
-    ['unswitched', '0s fail network LAN', 'Fails', 'warning', 'VM1 is down for at least …; not all is tested'],
+    ['unswitched', '0s fail network LAN', 'Fails', 'warning', 'The design does not say what this failure does'],
     ['lab', '0s fail node LAB-03', 'Fails, Detected, Waits, Fails over, Available, Rebalances, Result', 'online', 'All roles are back after …'],
     ['guests', '0s fail node HV-01', 'Fails, Detected, In guests, Waits, Fails over, Available', 'online', 'All roles are back after …'],
     ['unswitched', '0s fail network LAN, 0s fail resource VM1, 1h fail witness', '2 actions, Starts, Not tested, Witness fails', 'warning', 'VM1 is down for at least …; not all is tested'],
