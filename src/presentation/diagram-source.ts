@@ -23,7 +23,7 @@ import type { Run, Subject, TraceEvent } from '../run/trace';
 import { groupBy } from '../util/arrays';
 import { memoize, memoizeSlices } from '../util/memoize';
 import { runToEnd } from '../util/slices';
-import { isOwnerChange } from './timeline/phases';
+import { isOwnerChange } from './timeline/event-facts';
 
 /** Whether every group names an owner that is up, so that the design alone says what runs where. */
 function namesOwners({ groups, nodes }: Cluster): boolean {

@@ -264,7 +264,7 @@ describe('the first failover of a new user', function () {
     await chooseFault('Simulate Failover', 'HV-01');
     await isDebugging(page).waitFor();
     await showText();
-    await headline(await drawn(page, 'dependencies'), 'HV-01 fails');
+    await headline(await drawn(page, 'dependencies'), 'HV-01 loses power');
     await diagram().getByRole('combobox', { name: 'View' }).selectOption('overview');
     await shape(diagram(), 'node:HV-01', 'down').waitFor();
   });
@@ -286,7 +286,7 @@ describe('the first failover of a new user', function () {
     await text().click();
     await runCommand(page, 'HA Cluster: Inject Failure…');
     await chooseFault('Inject Failure', 'HV-02');
-    await headline(diagram(), 'HV-02 fails');
+    await headline(diagram(), 'HV-02 loses power');
     await runCommand(page, 'HA Cluster: Save Trace…');
     const target = page.locator('.quick-input-widget input.input');
     await until(

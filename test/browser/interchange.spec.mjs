@@ -161,7 +161,7 @@ describe('import and compare', () => {
     await screenshot(page, 'compare');
     await frame.getByRole('button', { name: 'Simulate the failure of HostA in smaller' }).click();
     await page.locator('.tab', { hasText: 'Diagram: smaller' }).waitFor();
-    await headline(panel(page), 'HostA fails');
+    await headline(panel(page), 'HostA loses power');
     await endSimulation(panel(page));
   });
 });

@@ -47,7 +47,7 @@ describe('a restart', () => {
     await pickFault(page, 'Network Heartbeat fails');
     await page.keyboard.press('Enter');
     await pick(page, 'One after the other');
-    await headline(panel(page), 'HostA fails');
+    await headline(panel(page), 'HostA loses power');
     await endSimulation(panel(page));
 
     await focusEditor(page, small);
@@ -122,7 +122,7 @@ describe('a restart', () => {
     const { page } = window();
     await focusEditor(page, small);
     await runCommand(page, 'HA Cluster: Run Last Simulation Again');
-    await headline(panel(page), 'HostA fails');
+    await headline(panel(page), 'HostA loses power');
   });
 
   it('does not violate the content security policy', () => assert.deepEqual(policy, []));

@@ -135,7 +135,7 @@ describe('Restricted Mode', () => {
     await fail();
     await select(explanation(), 'Continue');
     await select(question(), /^Trust/);
-    await headline(panel(page), 'HostA fails');
+    await headline(panel(page), 'HostA loses power');
     await screenshot(page, 'restricted trusted');
     assert.equal(await notification(page, 'The simulation was not started').count(), 0);
     await endSimulation(panel(page));
@@ -147,7 +147,7 @@ describe('Restricted Mode', () => {
   it('explains the start of a saved simulation in another folder, and then shows it', async () => {
     const { page, folder } = window();
     const saved = 'saved.hatrace';
-    await headline(panel(page), 'HostA fails');
+    await headline(panel(page), 'HostA loses power');
     await page.locator('.editor-instance .view-lines').first().click();
     await runCommand(page, 'HA Cluster: Save Trace…');
     const field = page.locator('.quick-input-widget input.input');

@@ -62,7 +62,7 @@ describe('the actions of a run', () => {
     await openFile(page, name);
     frame = await showDiagram(page, 'overview');
     await frame.locator('.single-faults button', { hasText: 'HV-1' }).click();
-    await headline(frame, 'HV-1 fails');
+    await headline(frame, 'HV-1 loses power');
     await goToPhase(frame, 'Waits');
     assert.equal(await frame.locator('.timeline .now').innerText(), '2 min');
     await screenshot(page, 'run actions waits');

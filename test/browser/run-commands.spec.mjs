@@ -119,7 +119,7 @@ describe('a maximized panel', () => {
     await shape(frame, 'node:HostB').click();
     await frame.getByRole('button', { name: 'Simulate…' }).click();
     await choose(page, 'HostA fails');
-    await headline(frame, 'HostA fails');
+    await headline(frame, 'HostA loses power');
     await frame.getByRole('button', { name: 'Next', exact: true }).click();
     await headline(frame, 'heartbeats');
     await drawn(page, 'storage');

@@ -74,7 +74,7 @@ describe('a failover', () => {
     await typeOver(window(), name, { after: 'size    = ', old: '200', text: '300' });
     await notice.getByText('Run Again').click();
     await notice.waitFor({ state: 'detached' });
-    await headline(frame, 'HostA fails');
+    await headline(frame, 'HostA loses power');
     await endSimulation(frame);
     await sessionEnded(page);
     await shape(frame, 'node:HostA', 'up').waitFor();

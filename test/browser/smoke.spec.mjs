@@ -63,7 +63,7 @@ describe('the workbench', () => {
     await pick(page, 'HostA loses power');
     const frame = await drawn(page, 'storage');
     await frame.getByRole('combobox', { name: 'View' }).selectOption('overview');
-    await headline(frame, 'HostA fails');
+    await headline(frame, 'HostA loses power');
     await shape(frame, 'node:HostA', 'down').waitFor();
     await frame.getByRole('button', { name: 'Next' }).click();
     await headline(frame, 'The heartbeats of HostA are missed');

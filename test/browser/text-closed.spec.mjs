@@ -51,11 +51,11 @@ describe('a design whose text is closed', () => {
     await page.locator('.activitybar').getByRole('tab', { name: 'HA Cluster' }).click();
     await closeText();
     await fromContextMenu(page, treeRow(page, 'WARD-1'), 'Fail');
-    await headline(frame(), 'WARD-1 fails');
+    await headline(frame(), 'WARD-1 loses power');
     await button('Next').click();
     await frame().locator('.phases .current', { hasText: 'Detected' }).waitFor();
     await button('Back').click();
-    await headline(frame(), 'WARD-1 fails');
+    await headline(frame(), 'WARD-1 loses power');
     await goToPhase(frame(), 'Stays down');
     await button('Apply').waitFor();
     assert.equal(await textTab().count(), 0);
@@ -142,7 +142,7 @@ describe('a design whose text is closed', () => {
   it('says once that the design has changed while the panel is hidden', async () => {
     const { page } = window();
     await fromContextMenu(page, treeRow(page, 'WARD-2'), 'Fail');
-    await headline(frame(), 'WARD-2 fails');
+    await headline(frame(), 'WARD-2 loses power');
     await textTab().click();
     await treeRow(page, 'LAB-01').click();
     await setMemory('28');

@@ -26,7 +26,7 @@ describe('two simulations of one design', () => {
     await headline(panel(page), title);
   };
   const [first, second] = [
-    ['HostA fails', 'Role VM1 is offline on HostA'],
+    ['HostA loses power', 'Role VM1 is offline on HostA'],
     ['VM1 crashes', 'Role VM1 is failed on HostA'],
   ];
 

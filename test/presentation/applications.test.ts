@@ -69,10 +69,10 @@ describe('applications in a run', () => {
   });
 
   it.each([
-    ['at 0s fail node C', 'Records is down without SQL. C loses power. SQL stops.'],
-    ['at 0s fail disk Two', 'Records is down without SQL.'],
-    [labPause, 'Tests is down without Lab.'],
-    ['at 0s fail node C;at 20m repair node C', 'Records is back after 8 min 41 s: SQL was interrupted.'],
+    ['at 0s fail node C', 'C loses power: SQL stops, and Records with it.'],
+    ['at 0s fail disk Two', 'Records is down.'],
+    [labPause, 'Lab fails: Tests is down.'],
+    ['at 0s fail node C;at 20m repair node C', 'SQL and Charts have started: Records is available again.'],
   ])('are in the phases: %s', (statements, text) => {
     const phases = describePhases(...runOf(withLab, statements));
     expect(phases.map(({ headline, sentence }) => `${headline}: ${sentence}`).join('\n')).toContain(text);
@@ -91,7 +91,7 @@ describe('applications in a run', () => {
 
   it('do not wait for themselves', () => {
     const [first] = describePhases(...runOf(`${clinic}application Portal { needs = Records }`, 'at 0s fail node C'));
-    expect(first?.sentence).toContain('are down without SQL.');
+    expect(first?.sentence).toBe('SQL stops, and Records and Portal with it.');
   });
 
   it('are only not tested in the time line if they need what is not tested', () => {

@@ -37,5 +37,5 @@ it.each(['30s', '1m'])('a virtual machine that is still starting at %s stops wit
     group V1 { owner = N1  preferred_owners = [N1, N2]  resiliency_period = 0s  virtual_machine V1 { memory = 4GB } }
     group V2 { owner = N2  virtual_machine V2 { memory = 4GB } }`;
   const phases = describePhases(...runOf(design, `at 0s fail node N1; at ${time} fail node N2`));
-  expect(phases.find(({ headline }) => headline === 'N2 fails')?.sentence).toMatch(/V\d and V\d stop\./);
+  expect(phases.find(({ headline }) => headline === 'N2 loses power')?.sentence).toMatch(/V\d and V\d stop\./);
 });

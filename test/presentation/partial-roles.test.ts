@@ -184,7 +184,7 @@ describe('a share that does not depend on its disk', () => {
 
 it('the first phase names an application whose outage the cluster has not noticed yet', () => {
   const [first] = describePhases(...runOf(`${twoSubnets}\napplication Shop { needs = Sales }`, 'at 0s fail disk Root'));
-  expect(first?.sentence).toMatch(/^Shop is down without Sales\. /);
+  expect(first?.sentence).toBe('Sales waits for storage. Shop is down.');
 });
 
 describe('a file share that does not depend on the disk of its path', () => {

@@ -36,16 +36,18 @@ describe('the sentence of a result', () => {
   });
 });
 
-it('a phase does not name a role as stopped before its application is down', () => {
+it('a phase names a role that goes offline together with its application', () => {
   const cluster = clusterOf(failback);
   const phases = describePhases(cluster, runOf(cluster, [fail, '1h repair node HV-01']));
-  expect(phases.find(({ label }) => label === 'HV-01 is repaired')?.sentence).toBe('HV-01 rejoins the cluster.');
+  expect(phases.find(({ label }) => label === 'HV-01 is repaired')?.sentence).toBe(
+    'A begins to fail back to HV-01. A goes offline for its move. Shop is down.',
+  );
 });
 
 it('a phase names the role that stops in a guest cluster that keeps running', () => {
   const cluster = example('guests');
   const [first] = describePhases(cluster, runOf(cluster, ['0s fail node APP-HV1']));
-  expect(first?.sentence).toBe('APP-HV1 loses power. SQL-1 and Orders database stop.');
+  expect(first?.sentence).toBe('SQL-1 and Orders database stop.');
 });
 
 describe('a node that could have taken a role', () => {

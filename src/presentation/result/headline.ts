@@ -21,7 +21,7 @@ import type { Run, Subject, TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
 import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatSome, paragraph } from '../../util/text';
-import { isClusterStop } from '../timeline/phases';
+import { isClusterStop } from '../timeline/event-facts';
 import { fittingHeadline } from '../headline-length';
 import { leadWithApplications, type ResultTexts } from './applications';
 import { cautionsOfRun, describeFailedExpectations, maxNotes, type Caution } from './cautions';

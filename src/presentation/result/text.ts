@@ -10,7 +10,7 @@ import type { RecoveryView } from '../../protocol/result';
 import type { Run } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
-import { formatCount, formatSome, paragraph } from '../../util/text';
+import { formatCount, formatSome } from '../../util/text';
 import { shownAssumptionLines } from '../assumptions';
 import { downtimeSection } from '../downtime/text';
 import {
@@ -26,7 +26,7 @@ import {
 } from '../printout';
 import { recoveryLines, recoveryOutline } from '../recovery/text';
 import { describeLinks, settingLinks } from '../settings';
-import { describePhases } from '../timeline/story';
+import { runAccount } from '../timeline/story';
 import { runAssumptions, shownAssumptions } from './assumptions';
 import { describeResult } from './headline';
 import { describeOutageRow, formatOutageTotal, settingsOfResult } from './reasons';
@@ -100,16 +100,6 @@ function expectedSection(cluster: Cluster, run: Run): Printout {
   return section('Expected:', why === undefined ? lines : [...lines, `  ${why}`]);
 }
 
-/** Lists the phases of the editor. The result above them has the applications and the sentence of the last phase. */
-function phaseSection(cluster: Cluster, run: Run): Printout {
-  const phases = describePhases(cluster, run, { namesApplications: false });
-  const rows = phases.map(({ when, headline, sentence }, index) => [
-    when,
-    paragraph(`${headline}.`, index < phases.length - 1 && sentence),
-  ]);
-  return section('What happens:', [table(rows, { numbers: [0] })]);
-}
-
 function recoverySections(view: RecoveryView | null, file: string): Printout {
   if (!view) return [];
   const outline = recoveryOutline(view, `hacluster export ${quoteArgument(file)} --to runbook -o runbook.md`);
@@ -145,7 +135,7 @@ export function runText(
   const inTerminal = (): Printout => [
     ...resultLines(cluster, run),
     ...describeLinks(settingLinks(settingsOfResult(runResult(cluster, run))), cite).map((line) => `  ${line}`),
-    ...phaseSection(cluster, run),
+    ...section('What happens:', [table(runAccount(cluster, run), { numbers: [0] })]),
     ...downtimeSection(cluster, run, cite),
     ...details(formatCount(run.events.length, 'event'), section('Events:', eventLines(run, 2))),
     ...details('outages', outageSections(cluster, run)),

@@ -6,10 +6,10 @@ import { formatDuration } from '../../model/duration';
 import type { ActionRow } from '../../protocol/timeline';
 import { inOrderOfTime, isLastingResourceFault, nameInSlot, writeAction, type TimedAction } from '../../run/input';
 import { formOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
-import { capitalised } from '../../util/text';
+import { capitalised, formatSome } from '../../util/text';
 
 /** By the first word of an action: what happens to its subject, and the state whose glyph is shown. */
-export const actionVerbs: Readonly<Record<string, readonly [words: string, state: string]>> = {
+const actionVerbs: Readonly<Record<string, readonly [words: string, state: string]>> = {
   fail: ['fails', 'failed'],
   crash: ['crashes', 'failed'],
   isolate: ['is isolated', 'isolated'],
@@ -25,6 +25,9 @@ export const actionVerbs: Readonly<Record<string, readonly [words: string, state
   drain: ['is drained', 'paused'],
   resume: ['resumes', 'pending'],
   move: ['is moved', 'pending'],
+  save: ['is saved', 'offline'],
+  offline: ['is taken offline', 'offline'],
+  online: ['is brought online', 'pending'],
 };
 
 export function verbOf({ action }: TraceEvent): (typeof actionVerbs)[string] | undefined {
@@ -56,6 +59,14 @@ export function describeAction(action: TraceEvent): string {
   if (formOf(action) === 'force quorum') return `Quorum is forced on ${subject.name}`;
   if (formOf(action) === 'force failover') return `${subject.name} is forced to fail over`;
   return formOf(action) === 'partition' ? 'The cluster is partitioned' : capitalised(text);
+}
+
+/** Returns `HostA and HostB fail`, or lists actions of different kinds. */
+export function describeActionList(actions: readonly TraceEvent[]): string {
+  const verb = ['fail', 'restart'].find((word) => actions.every((action) => verbOf(action) === actionVerbs[word]));
+  if (actions.length < 2 || verb === undefined) return formatSome(actions.map(describeAction), 2);
+  const names = actions.map(({ subject }) => subjectName(subject));
+  return `${formatSome(names, 2)} ${verb}`;
 }
 
 export function describeRefused({ text }: TraceEvent): string {

@@ -31,6 +31,7 @@ import {
 import { assumptionsIn, timings } from '../../simulation/rules';
 import { runToEnd } from '../../util/slices';
 import { countOf, formatList, formatSome, formatState } from '../../util/text';
+import { isPlanned } from './event-facts';
 import { linksInSlices, settledTime } from './events';
 import { rankTexts } from './ranks';
 
@@ -122,7 +123,7 @@ function whyNot({ rejected_by, ranked_by, free_mb, needed_mb }: Candidate): stri
 }
 
 /** The cluster records a replica that is asynchronous, manual or outdated as no possible owner. */
-function isHeldByReplica(cluster: Cluster, { subject }: TraceEvent, { node, rejected_by }: Candidate): boolean {
+export function isHeldByReplica(cluster: Cluster, { subject }: TraceEvent, { node, rejected_by }: Candidate): boolean {
   const group = rejected_by === 'not_possible_owner' ? findGroup(cluster, subject.name.toLowerCase()) : undefined;
   return (
     group !== undefined && availabilityGroupOf(group)?.replicas.some(({ key }) => key === node.toLowerCase()) === true
@@ -169,9 +170,8 @@ export function candidateRows(cluster: Cluster, run: Run, event: TraceEvent): re
   const lacksQuorum = ({ node, rejected_by }: Candidate): boolean =>
     rejected_by === 'down' && stops.get(node)?.lacksQuorum === true;
   // A planned move counts the owner as tried, although nothing has failed there.
-  const isPlanned = (event.placement?.trigger ?? event.details?.trigger) === 'best possible';
   const left =
-    isPlanned &&
+    isPlanned(event) &&
     historyOf(run)
       .at(event.id - 1)
       .get('group', event.subject.name, 'owner');

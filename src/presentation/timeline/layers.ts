@@ -12,7 +12,8 @@ import { memoize } from '../../util/memoize';
 import { formatCount, formatSome, paragraph } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
 import { describeApplicationsBack, describeApplicationsSince } from '../result/applications';
-import { isOwnerChange, phasesOf, phaseStop, type Phase } from './phases';
+import { isOwnerChange } from './event-facts';
+import { phasesOf, phaseStop, type Phase } from './phases';
 
 /** Maximum number of stops after one action. The roles that are declared first get theirs. */
 const maxStops = 6;

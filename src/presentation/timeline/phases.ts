@@ -1,34 +1,33 @@
 /**
- * Divides a run into phases: something fails, the cluster detects it, waits, fails the roles over, and they are
- * available again. Each further action starts this sequence again. `story.ts` puts the phases into words.
+ * Divides a run into phases, such as: something fails, the cluster detects it, waits, fails the roles over, and they are
+ * available again. A phase lasts as long as facts of its kind follow each other.
  */
 
 import { isRebalancing } from '../../analysis/result/moved';
 import type { RunPosition } from '../../protocol/timeline';
 import { countWhile } from '../../run/columns';
-import { isAvailable } from '../../run/outages';
-import { actionBehind, eventOf, type Run, type TraceEvent } from '../../run/trace';
-import type { RuleId } from '../../simulation/rules';
+import type { Run, TraceEvent } from '../../run/trace';
+import { groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-
-/** In the order in which they follow an action. */
-const kinds = ['action', 'detected', 'waits', 'moves', 'outcome'] as const;
-type Stage = (typeof kinds)[number];
+import { factKindOf, isOwnerChange, isPlanned, phaseOfFact, triggerOf, waitEndedBy } from './event-facts';
+import { outageEdges } from './outage-facts';
+import { futileRetries } from './retries';
 
 /**
- * `repairs`: a pool rebuilds a drive or repairs the data on a node. That can end in any of the other phases. `result`: the
- * end of a run in which the load balancer moves roles after the outcome.
+ * `changes`: something changes in the infrastructure, such as a node that rejoins. `leaves`: a planned move begins.
+ * `outcome`: services are back. `result`: the end of a run whose last facts have their own phase.
  */
-export type PhaseKind = Stage | 'repairs' | 'result';
+export type PhaseKind =
+  (typeof phaseOfFact)[keyof typeof phaseOfFact] | 'waits' | 'leaves' | 'retries' | 'rebalances' | 'outcome' | 'result';
 
 /** A range of events, by their ids. */
 export interface Phase {
   readonly kind: PhaseKind;
   readonly first: number;
   readonly last: number;
-  /** The step that shows the phase best. Stepping by phase stops there. */
+  /** The step after which all its facts have happened. Stepping by phase stops there. */
   readonly stop: number;
-  /** The time at which a wait is shown. Its events end the wait, so its stop is the step before them. */
+  /** The time at which a wait is shown. Its first event ends the wait, so its stop is the step before. */
   readonly waiting_ms?: number;
   /** The events from the action that led to this phase until the next action. */
   readonly episode: Range;
@@ -38,9 +37,6 @@ interface Range {
   readonly first: number;
   readonly last: number;
 }
-
-/** A shorter time without events is not a phase of its own. */
-const minWait_ms = 20_000;
 
 /**
  * Actions at the same time belong together, unless the user has added one later. Events before the first action belong
@@ -59,189 +55,173 @@ function episodesOf({ events }: Run): readonly Range[] {
   return starts.map((first, index) => ({ first, last: (starts[index + 1] ?? events.length + 1) - 1 }));
 }
 
-/** Whether an event gives a role another owner. */
-export function isOwnerChange({ kind, changes }: TraceEvent): boolean {
-  return kind === 'group' && changes.some(({ property, after }) => property === 'owner' && after !== null);
+/** A phase while its events are collected. It ends where the next one begins. */
+interface Draft {
+  kind: PhaseKind;
+  readonly first: number;
+  stop: number;
+  /** The time of its latest fact. */
+  time_ms: number;
+  /** Who has moved the latest role, and why. Moves for different reasons are different phases. */
+  mover: string | undefined;
 }
 
-/** Whether an event chooses a node for a role, or gives the role to it. */
-export function isMove(event: TraceEvent): boolean {
-  return event.code === 'placed' || isOwnerChange(event);
-}
+/** A shorter wait is not a phase of its own. */
+const minWait_ms = 1000;
 
-/** Whether an event reports that the host cluster has lost quorum. */
-export function isClusterStop({ kind, subject, to }: TraceEvent): boolean {
-  return kind === 'quorum' && subject.kind === 'cluster' && to === 'stopped';
-}
+/** What happens this soon after a move, such as a further failed health check, belongs to the same phase. */
+const maxPause_ms = 20_000;
 
-/** Whether an event makes a replica the primary. */
-export function isNewPrimary({ subject, to }: TraceEvent): boolean {
-  return subject.kind === 'replica' && to === 'primary';
-}
+/** These kinds begin a phase in the middle of an instant, after those that are listed for them. */
+const followsAtOnce: Readonly<Partial<Record<PhaseKind, readonly PhaseKind[]>>> = {
+  stops: ['action', 'detected', 'changes', 'leaves', 'moves', 'outcome'],
+  moves: ['action', 'detected', 'stops', 'rebalances', 'retries'],
+  leaves: ['detected', 'rebalances'],
+  rebalances: ['action', 'detected', 'changes', 'stops', 'leaves', 'moves', 'retries', 'outcome'],
+};
 
-/** Events with these rules belong to the detection of a fault, however late they come. */
-const detectionRules: ReadonlySet<unknown> = new Set<RuleId>([
-  'witness-arbitration',
-  'held-io',
-  'machines-stop-with-cluster',
-]);
+/** Collects the phases of one episode, instant by instant. */
+class EpisodeDivider {
+  readonly drafts: Draft[] = [];
+  readonly #run: Run;
+  readonly #episode: Range;
+  /** The latest decision about each role. */
+  readonly #decisions = new Map<string, TraceEvent>();
 
-/** Returns the earliest phase that an event can belong to. */
-function earliestKind(event: TraceEvent, previous: TraceEvent | undefined, action_ms: number): Stage {
-  const { kind, to, time_ms } = event;
-  if (kind === 'placement' || to === 'online_pending' || isOwnerChange(event)) return 'moves';
-  if (time_ms <= action_ms) return 'action';
-  if (detectionRules.has(event.details?.rule) || isNewPrimary(event)) return 'detected';
-  const isLate = time_ms - (previous?.time_ms ?? 0) >= minWait_ms;
-  return isLate && kind !== 'membership' && to !== 'failed' ? 'waits' : 'detected';
-}
+  #lastArrival = 0;
 
-/**
- * Returns the position at which the outcome begins: the loss of quorum, the guests that have booted, or the last instant.
- * There is none if an action or a rebalancing follows before anything is available again.
- */
-function outcomeStart(events: readonly TraceEvent[], isLast: boolean): number {
-  const quorum = events.findLastIndex(({ kind, subject }) => kind === 'quorum' && subject.kind === 'cluster');
-  if (events[quorum] && isClusterStop(events[quorum])) return quorum;
-  // A member that has booted rejoins its guest cluster in the same instant.
-  const hasBooted = events.findLast(({ to }) => to === 'serving')?.time_ms === events.at(-1)?.time_ms;
-  if (!isLast && !hasBooted && !isAvailable(events.at(-1)?.to ?? null)) return events.length;
-  const beforeGuests = events.findLastIndex(({ kind, to }) => kind !== 'workload' || to !== 'serving');
-  const end_ms = events.at(-1)?.time_ms;
-  const beforeEnd = events.findLastIndex(({ time_ms }) => time_ms !== end_ms);
-  return beforeEnd < 0 ? events.length : Math.min(beforeGuests, beforeEnd) + 1;
-}
-
-/** Whether an event only continues a start that an earlier action has caused. */
-function continuesEarlierStart({ events }: Run, episode: Range, { id, to, cause }: TraceEvent): boolean {
-  const isNextLayer = to === 'online_pending' && eventOf(events, cause ?? 0)?.to === 'online';
-  const isStarting = isNextLayer || to === 'online' || to === 'starting' || to === 'serving';
-  return episode.first > 1 && isStarting && (actionBehind(events, id)?.id ?? 0) < episode.first;
-}
-
-/** The events of a phase while they are collected. */
-interface Part {
-  readonly kind: Stage;
-  readonly events: TraceEvent[];
-}
-
-/** Returns the last move among some events. A move after a retry period only counts if an outage ends after it. */
-function lastMoveIn(run: Run, episode: Range, events: readonly TraceEvent[]): TraceEvent | undefined {
-  const moves = events.filter(isMove);
-  const first = moves.find((move) => !isRebalancing(run, move))?.id ?? Infinity;
-  const retry = events.find(({ id, details }) => id > first && details?.rule === ('retry-series' satisfies RuleId));
-  if (!retry) return moves.at(-1);
-  const ends = run.outages.flatMap(({ ended }) => (ended !== null && ended <= episode.last ? ended : []));
-  return moves.findLast(({ id }) => id < retry.id || ends.some((end) => end > id));
-}
-
-/** A move is shown once all roles have their new nodes, while they are still starting. */
-function phaseOfPart(run: Run, episode: Range, { kind, events }: Part): Phase {
-  const isShown = (event: TraceEvent): boolean => kind === 'outcome' || !continuesEarlierStart(run, episode, event);
-  const best = kind === 'moves' ? lastMoveIn(run, episode, events) : events.findLast(isShown);
-  const shown = best ?? events.find((event) => event.kind !== 'action');
-  const last = events.at(-1)?.id ?? episode.last;
-  const stop = events.findLast(({ time_ms }) => time_ms === shown?.time_ms)?.id ?? last;
-  return { kind, first: events[0]?.id ?? episode.first, last, stop, episode };
-}
-
-/**
- * Whether an event begins a phase although the cluster had got further: another node is missed, a resiliency period ends,
- * or the next move is made by another party. The parties are the hosts, the guests and the load balancer.
- */
-function beginsAgain(run: Run, part: Part, event: TraceEvent, kind: Stage): boolean {
-  if (part.kind !== 'waits' && part.kind !== 'moves') return false;
-  if (event.code === 'removed') return event.time_ms !== part.events.at(-1)?.time_ms;
-  if (event.code === 'resiliency_ended') return kind === 'waits';
-  if (event.kind !== 'placement') return false;
-  const before = part.events.findLast((other) => other.kind === 'placement') ?? part.events[0];
-  if (!before || isRebalancing(run, before) !== isRebalancing(run, event)) return true;
-  const isOtherCluster = (before.subject.cluster === undefined) !== (event.subject.cluster === undefined);
-  const hasWaited = eventOf(run.events, event.cause ?? 0)?.code === 'resiliency_ended';
-  return before.time_ms < event.time_ms && (isOtherCluster || hasWaited);
-}
-
-const failingVerbs: ReadonlySet<unknown> = new Set(['fail', 'crash', 'isolate', 'disconnect']);
-
-/** Divides the actions of an episode and the reactions to them. */
-function partsOf(run: Run, episode: Range, events: readonly TraceEvent[]): readonly Part[] {
-  const action = events.findLast(({ kind }) => kind === 'action');
-  const outcome = outcomeStart(events, events.at(-1)?.id === run.events.length);
-  const kindOf = (event: TraceEvent, index: number): Stage => {
-    if (event.id <= (action?.id ?? 0)) return 'action';
-    if (index >= outcome) return 'outcome';
-    if (continuesEarlierStart(run, episode, event)) return 'action';
-    return earliestKind(event, events[index - 1], action?.time_ms ?? 0);
-  };
-  const parts: Part[] = [];
-  for (const [index, event] of events.entries()) {
-    const kind = kindOf(event, index);
-    const part = parts.at(-1);
-    const isNew = !part || kinds.indexOf(kind) > kinds.indexOf(part.kind) || beginsAgain(run, part, event, kind);
-    if (isNew) parts.push({ kind, events: [event] });
-    else part.events.push(event);
+  constructor(run: Run, episode: Range) {
+    this.#run = run;
+    this.#episode = episode;
   }
-  // An action such as a move has no effect of its own: the next phase begins with it. A further failure keeps its phase.
-  const isFurtherFailure = episode.first > 1 && failingVerbs.has(action?.action?.phrase.verb);
-  const [own, next, ...later] = parts;
-  if (isFurtherFailure || !next || !own?.events.every(({ kind }) => kind === 'action')) return parts;
-  return [{ ...next, events: [...own.events, ...next.events] }, ...later];
-}
 
-function phasesOfEpisode(run: Run, episode: Range): readonly Phase[] {
-  const events = run.events.slice(episode.first - 1, episode.last);
-  const { last } = episode;
-  const isLast = last === run.events.length;
-  if (events.length === 0 || (!isLast && !events.some(({ kind }) => kind === 'action')))
-    return [{ kind: 'action', ...episode, stop: last, episode }];
-  const reactions = events.slice(0, events.findLastIndex((event) => !isRebalancing(run, event)) + 1);
-  // The last event of the run is left for its result.
-  const rebalancing = events.slice(reactions.length, isLast ? -1 : undefined);
-  if (!rebalancing.some(isMove)) return partsOf(run, episode, events).map((part) => phaseOfPart(run, episode, part));
-  const parts: readonly Part[] = [...partsOf(run, episode, reactions), { kind: 'moves', events: rebalancing }];
-  const phases = parts.map((part) => phaseOfPart(run, episode, part));
-  return isLast ? [...phases, { kind: 'result', first: last, last, stop: last, episode }] : phases;
-}
+  add(instant: readonly [TraceEvent, ...TraceEvent[]]): void {
+    const start = instant[0].id;
+    const lastAction = instant.findLast(({ kind }) => kind === 'action')?.id ?? 0;
+    const first = this.#addWait(instant) ? start + 1 : start;
+    let current: Draft | undefined;
+    for (const event of instant) {
+      if (event.kind === 'placement') this.#decisions.set(event.subject.name, event);
+      const kind = event.id <= lastAction ? 'action' : this.#kindOf(event);
+      if (kind === undefined) continue;
+      const mover = this.#moverOf(event);
+      if (!current) current = this.#continued(kind, event, mover) ?? this.#begin(kind, first);
+      else if (followsAtOnce[kind]?.includes(current.kind) && event.id > current.first) {
+        current.stop = event.id - 1;
+        current = this.#begin(kind, event.id);
+      } else if (current.kind === 'changes' && kind !== 'detected') current.kind = kind;
+      current.stop = start + instant.length - 1;
+      current.time_ms = event.time_ms;
+      current.mover = mover ?? current.mover;
+      if (isOwnerChange(event)) this.#lastArrival = event.id;
+    }
+  }
 
-function isEndOfRepair({ kind, code }: TraceEvent): boolean {
-  return kind === 'storage' && (code === 'rebuilt' || code === 'repaired');
-}
+  #begin(kind: PhaseKind, from: number): Draft {
+    const first = this.drafts.length === 0 ? this.#episode.first : from;
+    const draft = { kind, first, stop: first - 1, time_ms: 0, mover: undefined };
+    this.drafts.push(draft);
+    return draft;
+  }
 
-/** Gives each rebuild or repair of a pool that ends in a phase a phase of its own, with the events of its last instant. */
-function splitAtRepairs(events: readonly TraceEvent[], phase: Phase): readonly Phase[] {
-  const { first, last, stop } = phase;
-  const own = events.slice(first - 1, last);
-  const end = own.find((event) => isEndOfRepair(event) && event.time_ms > (events[event.id - 2]?.time_ms ?? 0));
-  if (!end || end.id === events.length) return [phase];
-  const next = own.find(({ id, kind, time_ms }) => id > end.id && (kind !== 'storage' || time_ms > end.time_ms));
-  // The last event of the run is left for its result.
-  const repairEnd = Math.min(next ? next.id - 1 : last, events.length - 1);
-  const before = end.id > first ? [{ ...phase, last: end.id - 1, stop: Math.min(stop, end.id - 1) }] : [];
-  const repair: Phase = { ...phase, kind: 'repairs', first: end.id, last: repairEnd, stop: repairEnd };
-  const after = { ...phase, first: repairEnd + 1, stop: stop > repairEnd ? stop : last };
-  return [...before, repair, ...(repairEnd < last ? splitAtRepairs(events, after) : [])];
+  /** A wait takes the event that ends it, so the phase after it needs another one. */
+  #addWait(instant: readonly [TraceEvent, ...TraceEvent[]]): boolean {
+    const run = this.#run;
+    const [end] = instant;
+    const current = this.drafts.at(-1);
+    if (!current || instant.length < 2 || waitEndedBy(run, end) === undefined) return false;
+    const isShort = end.time_ms - (run.events[end.id - 2]?.time_ms ?? 0) < minWait_ms;
+    const isNextRetry = current.kind === 'retries' && waitEndedBy(run, end) === 'retryPeriod';
+    if (isShort || isNextRetry || futileRetries(run).has(end.id)) return false;
+    this.#begin('waits', end.id);
+    return true;
+  }
+
+  #kindOf(event: TraceEvent): PhaseKind | undefined {
+    const run = this.#run;
+    const fact = factKindOf(run, event);
+    const { beginning, ending } = outageEdges(run);
+    if (fact === undefined && !beginning.has(event.id) && !ending.has(event.id)) return undefined;
+    if (isRebalancing(run, event)) return 'rebalances';
+    if (futileRetries(run).has(event.id)) return 'retries';
+    if (fact === undefined) return ending.has(event.id) ? 'outcome' : 'detected';
+    const decision = this.#decisionAbout(event);
+    return decision?.time_ms === event.time_ms && isPlanned(decision) ? 'leaves' : phaseOfFact[fact];
+  }
+
+  #decisionAbout({ subject }: TraceEvent): TraceEvent | undefined {
+    return subject.kind === 'group' ? this.#decisions.get(subject.name) : undefined;
+  }
+
+  #moverOf(event: TraceEvent): string | undefined {
+    const { subject } = event;
+    const level = subject.cluster === undefined ? 'host' : 'guest';
+    if (event.kind === 'resource' && event.to === 'failed') return `${level} resource failure`;
+    const decision = this.#decisionAbout(event);
+    const trigger = decision && triggerOf(decision);
+    // A role that has waited gets its node when others have made room.
+    return trigger === undefined || trigger === 'start' ? undefined : `${level} ${trigger}`;
+  }
+
+  /** Returns the phase that the first fact of an instant continues. Moves continue although some roles are back. */
+  #continued(kind: PhaseKind, event: TraceEvent, mover: string | undefined): Draft | undefined {
+    const current = this.drafts.at(-1);
+    const isSoon = (draft: Draft): boolean => event.time_ms - draft.time_ms < maxPause_ms;
+    if (kind === 'outcome' || kind === 'retries' || kind === 'rebalances')
+      return current?.kind === kind ? current : undefined;
+    if (current?.kind === kind && (kind === 'detected' || (kind !== 'moves' && isSoon(current)))) return current;
+    if (kind === 'action' || kind === 'stops' || event.code === 'removed') return undefined;
+    const moves = current?.kind === 'outcome' ? this.drafts.at(-2) : current;
+    if (moves?.kind !== 'moves') return undefined;
+    if (mover !== undefined && moves.mover !== undefined && mover !== moves.mover) return undefined;
+    // Roles that move for the same reason are one phase from the first arrival on, however long they take.
+    const isFurtherMove = mover !== undefined && mover === moves.mover && this.#lastArrival >= moves.first;
+    if (!isSoon(moves) && !isFurtherMove) return undefined;
+    if (moves !== current) this.drafts.pop();
+    return moves;
+  }
 }
 
 const roundTimes_ms = [3_600_000, 600_000, 60_000, 10_000];
 
-/** Sets the stop of a wait to a round time near its middle, at which an action can still change how it ends. */
-function withStopInWait({ events }: Run, phase: Phase): Phase {
-  const [before, end] = [events[phase.first - 2], events[phase.first - 1]];
-  const isWait = phase.kind === 'waits' || phase.kind === 'repairs';
-  if (!isWait || !before || !end || end.kind === 'action') return phase;
-  const half_ms = (end.time_ms - before.time_ms) / 2;
-  const unit_ms = roundTimes_ms.find((one) => one <= half_ms) ?? 1;
-  return { ...phase, stop: before.id, waiting_ms: Math.round((before.time_ms + half_ms) / unit_ms) * unit_ms };
+/** Returns a round time near the middle of the wait before an event, at which an action can still change how it ends. */
+function timeInWait({ events }: Run, id: number): number {
+  const from_ms = events[id - 2]?.time_ms ?? 0;
+  const half_ms = ((events[id - 1]?.time_ms ?? 0) - from_ms) / 2;
+  const unit_ms = roundTimes_ms.find((round_ms) => round_ms <= half_ms) ?? 1;
+  return Math.round((from_ms + half_ms) / unit_ms) * unit_ms;
+}
+
+function phasesOfEpisode(run: Run, episode: Range): readonly Phase[] {
+  const divider = new EpisodeDivider(run, episode);
+  const events = run.events.slice(episode.first - 1, episode.last);
+  for (const instant of groupBy(events, ({ time_ms }) => time_ms).values()) divider.add(instant);
+  const { drafts } = divider;
+  if (drafts.length === 0) return [{ kind: 'action', ...episode, stop: episode.last, episode }];
+  return drafts.map(({ kind, first, stop }, index) => {
+    const last = (drafts[index + 1]?.first ?? episode.last + 1) - 1;
+    return { kind, first, last, stop, episode, ...(kind === 'waits' && { waiting_ms: timeInWait(run, first) }) };
+  });
+}
+
+/** The panel shows the result at the last step. If that would hide the facts of the last phase, it gets its own. */
+function withResult(phase: Phase): readonly Phase[] {
+  const { kind, first, last, stop, episode } = phase;
+  const isResult = kind === 'outcome' || kind === 'stops' || kind === 'changes' || first >= last;
+  const isSeparate = stop < last || kind === 'retries' || kind === 'rebalances';
+  if (isResult || !isSeparate) return [{ ...phase, stop: last }];
+  return [
+    { ...phase, last: last - 1, stop: Math.min(stop, last - 1) },
+    { kind: 'result', first: last, last, stop: last, episode },
+  ];
 }
 
 /** Returns the phases of a run: at least one. Each event is in exactly one, and the last stops at the end of the run. */
-export const phasesOf = memoize((run: Run): readonly Phase[] => {
-  const ofEpisodes = episodesOf(run).flatMap((episode) => phasesOfEpisode(run, episode));
-  const all = ofEpisodes.flatMap((phase) => splitAtRepairs(run.events, phase));
-  return all.map((phase) =>
-    phase.last === run.events.length ? { ...phase, stop: phase.last } : withStopInWait(run, phase),
-  );
-});
+export const phasesOf = memoize((run: Run): readonly Phase[] =>
+  episodesOf(run)
+    .flatMap((episode) => phasesOfEpisode(run, episode))
+    .flatMap((phase) => (phase.last === run.events.length ? withResult(phase) : phase)),
+);
 
 /** Returns the time at which the wait after a step is shown; undefined if none follows. */
 export function waitingTimeAfter(run: Run, step: number): number | undefined {

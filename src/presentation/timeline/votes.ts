@@ -6,7 +6,7 @@ import { historyOf } from '../../run/history';
 import { statusesAt } from '../../run/status/statuses';
 import { formOf, subjectOf, type Run, type Subject } from '../../run/trace';
 import { present } from '../../util/arrays';
-import { countOf, formatList, formatSome, paragraph } from '../../util/text';
+import { formatList, formatSome } from '../../util/text';
 
 function formatVoters(voters: readonly Subject[]): string {
   return formatSome(voters.map(({ kind, name }) => (kind === 'witness' ? 'the witness' : name)));
@@ -36,16 +36,5 @@ export function describeDynamicQuorum(cluster: Cluster, run: Run, from: number, 
   const change = isMoved
     ? `moves a vote from ${formatVoters(losers)} to ${formatVoters(winners)}`
     : formatList(changes);
-  return `Dynamic quorum ${change}: now ${count('present')} of ${count('votes')}.`;
-}
-
-/** Says that the cluster has kept quorum after the step `from`, with the one count of votes that the step `to` shows. */
-export function describeVotes(cluster: Cluster, run: Run, from: number, to: number): string {
-  const events = run.events.slice(from, to);
-  const count = events.findLast(({ kind, subject }) => kind === 'quorum' && subject.kind === 'cluster');
-  const { votes = 0, present: voting = 0, needed = Infinity } = count?.details ?? {};
-  const holds = count?.to !== 'stopped' && needed <= voting && voting < votes;
-  const adjusted = describeDynamicQuorum(cluster, run, from, to);
-  if (adjusted !== '') return paragraph(holds && 'Quorum holds.', adjusted);
-  return holds ? `Quorum holds with ${voting} of ${countOf(votes, 'vote')}.` : '';
+  return `Dynamic quorum ${change}: now ${count('present')} of ${count('votes')}`;
 }

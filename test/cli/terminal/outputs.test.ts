@@ -42,16 +42,13 @@ describe('a terminal of 80 columns shows', () => {
       √ Shop is back after 6 min 31 s.
 
       What happens:
-                0 s  LAB-03 fails. LAB-03 loses power. SQL-01 stops.
-               20 s  The heartbeats of LAB-03 are missed. Quorum holds. Dynamic
-                     quorum moves a vote from LAB-03 to the witness: now 3 of 3.
-          for 4 min  The cluster waits for 4 min. LAB-03 may only have lost its
+                0 s  LAB-03 loses power. SQL-01 stops, and Shop with it.
+               20 s  The heartbeats of LAB-03 are missed. Quorum holds.
+          for 4 min  The cluster waits, because LAB-03 may only have lost its
                      network.
-         4 min 20 s  SQL-01 fails over to LAB-02. LAB-03 did not come back within
-                     4 min.
-         6 min 31 s  Shop is back after 6 min 31 s. SQL-01 was interrupted.
-        33 min 17 s  The cluster rebalances its roles. BUILD-01 moves to LAB-01.
-         at the end  Shop is back after 6 min 31 s.
+         4 min 20 s  SQL-01 fails over to LAB-02.
+         6 min 31 s  SQL-01 and Orders have started. Shop is available again.
+        33 min 17 s  BUILD-01 moves to LAB-01, to balance the load.
 
       Where the time goes:
               20 s  Detection          same_subnet_threshold (default)
@@ -82,7 +79,7 @@ describe('a terminal of 80 columns shows', () => {
       What happens:
          0 s  Main fails. SQL1 and SQL2 lose power. Sales stops.
         20 s  The heartbeats of SQL1 and SQL2 are missed.
-        20 s  The cluster stopped: 1 of 3 votes, 2 needed.
+        20 s  The cluster loses quorum with 1 of 3 votes.
 
       To recover:
         If you can, repair site Main: that forces nothing and loses no data. If you

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { linkOfFinding } from '../../../src/analysis/rules/design/single-point-of-failure';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
-import { formatRounded } from '../../../src/model/duration';
 import { describeMissingAddressesIn } from '../../../src/presentation/recovery/left-down';
 import { writeRunbook } from '../../../src/presentation/report/report';
 import { downtimeRows } from '../../../src/presentation/downtime/rows';
@@ -66,10 +65,10 @@ group Files { owner = N1  resource Service { type = "Generic Service" } }`;
     expect(phases.at(-1)?.sentence).toContain('Without the votes of DB1 and DB2, it');
   });
 
-  it('give the last phase after a repair the time that it shows', () => {
+  it('do not give the result the time of a later repair', () => {
     const steps = 'at 5m force quorum on node DR; at 10m force failover of Sales to DR; at 20m repair site London';
     const [cluster, run] = runOf(databaseDesign(), `at 0s fail site London; ${steps}`);
-    expect(describePhases(cluster, run).at(-1)?.when).toBe(`at ${formatRounded(run.events.at(-1)?.time_ms ?? 0)}`);
+    expect(describePhases(cluster, run).at(-1)?.when).toBe('at the end');
   });
 
   it('tell a rejected node without quorum from one without power', () => {
@@ -211,8 +210,7 @@ describe('a run with a forced failover', () => {
   it('becomes available with the failover, not after the repair', () => {
     const phases = describePhases(...runOf(replicaDesign(), `${forced}; at 2h repair site North`));
     expect(phases.map(({ label, when }) => `${label} ${when}`).filter((text) => /available/i.test(text))).toEqual([
-      expect.stringMatching(/^Available at 46 min/),
-      expect.stringMatching(/^Still available at 2 h/),
+      expect.stringMatching(/^Available 46 min/),
     ]);
   });
 });

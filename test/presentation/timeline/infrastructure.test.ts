@@ -19,7 +19,7 @@ describe('the time line of runs with switches, paths, replicas and domain contro
       ['0s restart switch SAN1', '0s restart switch SAN2'],
       'SAN1 and SAN2 restart: APP and Files wait for storage.',
     ],
-    [stretched, ['0s fail site North'], 'The replica of CSV1 on SouthSAN is now the primary.'],
+    [stretched, ['0s fail site North'], 'The replica of CSV1 on SouthSAN becomes the primary'],
     [stretched, ['0s fail site North'], 'by itself: the replica on SouthSAN is asynchronous.'],
     [stretched, ['0s fail site North', '30m force failover of CSV2 to SouthSAN'], 'CSV2 is forced to fail over'],
     [sql, secondaryIsBehind, 'the replica on DB2 is outdated.'],

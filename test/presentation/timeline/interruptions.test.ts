@@ -47,8 +47,8 @@ const [nodeFails, storageFails] = ['0s fail node N1', '0s fail storage SAN'];
 describe('a phase', () => {
   // prettier-ignore
   it.each([
-    ['Detected', '20 s', 'The guest cluster SQL loses quorum with 1 of 3 votes: its witness is unavailable, too.', guests, nodeFails],
-    ['Available', 'by 5 min 46 s', 'The guest cluster SQL had lost quorum.', guests, nodeFails],
+    ['Detected', '20 s', 'The guest cluster SQL loses quorum with 1 of 3 votes.', guests, nodeFails],
+    ['Fails', '0 s', 'The witness of SQL is unavailable.', guests, nodeFails],
     ['Fails', '0 s', '4 VMs are paused, and can resume if the storage returns within 30 min.', crowded, storageFails],
     ['Stays down', 'at the end', 'Lab: it was preempted by ERP', crowded, nodeFails],
   ])('“%s %s” says “%s”', (label, when, sentence, text, action) => {

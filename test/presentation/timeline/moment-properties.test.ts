@@ -7,7 +7,8 @@ import { stateLook } from '../../../src/diagram/paint/states';
 import { formatRounded } from '../../../src/model/duration';
 import { faultKinds } from '../../../src/model/kinds';
 import { layerStop } from '../../../src/presentation/timeline/layers';
-import { isOwnerChange, phasesOf, waitingTimeAfter } from '../../../src/presentation/timeline/phases';
+import { isOwnerChange } from '../../../src/presentation/timeline/event-facts';
+import { phasesOf, waitingTimeAfter } from '../../../src/presentation/timeline/phases';
 import { runViewOf } from '../../../src/presentation/timeline/view';
 import type { RunPosition, TimelineRow } from '../../../src/protocol/timeline';
 import { historyOf } from '../../../src/run/history';
@@ -137,7 +138,7 @@ const laws: Readonly<Record<string, (ran: Ran, withOneFault: Ran) => void>> = {
     for (const { step, words } of stepsOf(ran)) {
       const state = historyOf(ran.run).at(step);
       const count = (what: 'present' | 'votes') => String(state.get('cluster', ran.cluster.name, what));
-      const said = [...words.matchAll(/(?:Quorum holds with|: now) (\d+ of \d+)/g)].at(-1)?.[1];
+      const said = [...words.matchAll(/: now (\d+ of \d+)/g)].at(-1)?.[1];
       if (said) expect(said, words).toBe(`${count('present')} of ${count('votes')}`);
     }
   },

@@ -8,8 +8,8 @@ describe('the phases of a run with a pool', () => {
   const cluster = clusterOf(twoWay);
 
   it.each([
-    [[failDrive('0s', 1)], 'Rebuilds until 4 h', 'N1 loses a drive'],
-    [['0s drain node N2', '1h resume node N2'], 'Repairs until 1 h 30 min', 'N2 is drained'],
+    [[failDrive('0s', 1)], 'Rebuilds for 4 h', 'N1 loses a drive'],
+    [['0s drain node N2', '1h resume node N2'], 'Repairs for 30 min', 'N2 is drained'],
   ])('include the work of the pool after %j', (actions, work, headline) => {
     const phases = describePhases(cluster, runOf(cluster, actions));
     expect(phases[0]?.headline).toBe(headline);
@@ -26,7 +26,8 @@ describe('the phases of a run with a pool', () => {
       '2m repair drive on node N1',
       '2m repair drive on node N2',
     ];
-    const rebuilds = describePhases(cluster, runOf(cluster, actions)).filter(({ label }) => label === 'Rebuilds');
-    expect(new Set(rebuilds.map(({ sentence }) => sentence.includes('degraded')))).toEqual(new Set([false]));
+    const [first, ...later] = describePhases(cluster, runOf(cluster, actions)).map(({ sentence }) => sentence);
+    expect(first).toContain('degraded');
+    expect(later.join()).not.toContain('degraded');
   });
 });

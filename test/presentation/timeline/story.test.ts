@@ -9,7 +9,7 @@ import { statusesAt } from '../../../src/run/status/statuses';
 import { runToEnd } from '../../../src/util/slices';
 import { phaseStop, phasesOf } from '../../../src/presentation/timeline/phases';
 import { timelineRows } from '../../../src/presentation/timeline/rows';
-import { describePhases, describeRun } from '../../../src/presentation/timeline/story';
+import { describePhases, describeRun, runAccount } from '../../../src/presentation/timeline/story';
 import { simulate } from '../../../src/simulation/simulate';
 import { databaseDesign } from '../recovery/designs';
 import { example } from './support';
@@ -38,41 +38,23 @@ describe('the phases of a run', () => {
     expect(
       phases.map(({ label, when, headline, sentence }) => withoutTimes([label, when, headline, sentence].join(' | '))),
     ).toEqual([
-      'Fails | … | LAB-02 fails | LAB-02 loses power. WEB-02 and BUILD-01 stop.',
-      'Detected | … | The heartbeats of LAB-02 are missed | LAB-03 takes CSV2. Quorum holds. Dynamic quorum moves a vote from LAB-02 to the witness: now 3 of 3.',
-      'Waits | for … | The cluster waits for … | LAB-02 may only have lost its network.',
-      'Fails over | … | WEB-02 fails over to LAB-03, BUILD-01 to LAB-01 | LAB-02 did not come back within ….',
-      'Available | … | All roles are back after … | For … of that, the cluster waited in case LAB-02 came back. WEB-02 and BUILD-01 moved to LAB-03 and LAB-01.',
+      'Fails | … | LAB-02 loses power | WEB-02 and BUILD-01 stop.',
+      'Detected | … | The heartbeats of LAB-02 are missed | Quorum holds. Dynamic quorum moves a vote from LAB-02 to the witness: now 3 of 3. LAB-03 takes CSV2.',
+      'Waits | for … | The cluster waits, because LAB-02 may only have lost its network | ',
+      'Fails over | … | WEB-02 fails over to LAB-03, BUILD-01 to LAB-01 | ',
+      'Available | … | All roles are back after … | ',
     ]);
   });
 
   it.each([
-    [
-      machineGroup({ name: 'Low', group: 'owner = HV-02  priority = low', memory: '12GB' }),
-      'V fails over to HV-02',
-      'HV-01 did not come back within 4 min. To free memory, the cluster preempts Low.',
-    ],
-    [
-      'group S { owner = HV-01  generic_service Print }',
-      'V fails over to HV-02',
-      'HV-01 did not come back within 4 min.',
-    ],
-  ])('%#: say what else happens in a failover', (more, headline, sentence) => {
-    const machine = machineGroup({ name: 'V', group: 'owner = HV-01', memory: '24GB' });
-    const pair = clusterOf([headOf({ version: '2022', nodes: 2 }), machine, more].join('\n'));
-    const phase = describePhases(pair, runOf(pair, ['0s fail node HV-01'])).findLast(
-      ({ label }) => label === 'Fails over',
-    );
-    expect([phase?.headline, phase?.sentence]).toEqual([headline, sentence]);
-  });
-
-  it.each([
-    ['0s move group SQL-01 to LAB-02', 'SQL-01 moves to LAB-02', ''],
-    ['0s drain node LAB-03', 'LAB-03 is drained', 'Its roles move to other nodes.'],
-    ['0s drain node LAB-03', 'SQL-01 moves to LAB-02', ''],
+    ['0s move group SQL-01 to LAB-02', 'SQL-01 has migrated to LAB-02', ''],
+    ['0s drain node LAB-03', 'LAB-03 is drained', 'SQL-01 begins to migrate live to LAB-02.'],
     ['0s pause node LAB-03', 'LAB-03 is paused', 'It accepts no further roles.'],
-    ['0s drain node LAB-03, 20m resume node LAB-03 failback', 'LAB-03 resumes', 'It accepts roles again.'],
-    ['0s drain node LAB-03, 20m resume node LAB-03 failback', 'SQL-01 moves to LAB-03', ''],
+    [
+      '0s drain node LAB-03, 20m resume node LAB-03 failback',
+      'LAB-03 resumes',
+      'SQL-01 begins to fail back to LAB-03.',
+    ],
   ])('of “%s” do not repeat “%s”', (actions, headline, sentence) => {
     const phases = describePhases(lab, runIn('lab', `${actions}, 29m fail node LAB-01`));
     expect(phases.find((phase) => phase.headline === headline)?.sentence).toBe(sentence);
@@ -82,7 +64,7 @@ describe('the phases of a run', () => {
     const sql = clusterOf(databaseDesign());
     const steps = ['0s fail site London', '20m force quorum on node DR', '21m force failover of Sales to DR'];
     const run = runOf(sql, [...steps, `${runOf(sql, steps).outages.at(-1)?.to_ms}ms repair site London`]);
-    expect(describePhases(sql, run).at(-1)?.when).toBe(`at ${formatRounded(run.events.at(-1)?.time_ms ?? 0)}`);
+    expect(runAccount(sql, run).at(-1)?.[0]).toBe(formatRounded(run.events.at(-1)?.time_ms ?? 0));
   });
 
   it('do not ascribe the votes of forced quorum to dynamic quorum', () => {
@@ -106,15 +88,15 @@ describe('the phases of a run', () => {
   it('give a wait the time between the phases around it', () => {
     const machines = ['1', '2'].map((number) => machineGroup({ name: `V${number}`, group: `owner = HV-0${number}` }));
     const four = clusterOf([headOf({ version: '2022', nodes: 4 }), ...machines].join('\n'));
-    const phases = describePhases(four, runOf(four, ['0s fail node HV-01', '2m fail node HV-02'])).slice(3, 8);
+    const phases = describePhases(four, runOf(four, ['0s fail node HV-01', '2m fail node HV-02'])).slice(3, 9);
     expect(phases.map(({ when }) => when)).toEqual([
       '2 min 20 s',
       'for 2 min',
       '4 min 20 s',
-      'for 2 min',
+      '5 min 42 s',
+      'for 38.5 s',
       '6 min 20 s',
     ]);
-    expect(phases[1]?.headline).toBe('The cluster waits for another 2 min');
   });
 
   const withDisks = clusterOf(`cluster C { version = "2012R2"  quorum { witness = "//F/W" } }
@@ -127,9 +109,10 @@ describe('the phases of a run', () => {
     const run = runOf(withDisks, ['0s fail node A', '0s fail disk L1']);
     expect(run.events.findLast(({ code }) => code === 'placed')?.time_ms).toBeGreaterThan(3_600_000);
     expect(describePhases(withDisks, run).find(({ label }) => label === 'Fails over')).toMatchObject({
-      when: 'by 5.5 s',
-      headline: 'One fails over to D, Two to B',
-      sentence: 'L1 fails on B: disk L1 is unavailable. At first, One fails over to B.',
+      when: 'by 6 s',
+      headline: 'L1 cannot start on B, because the disk is unavailable',
+      sentence:
+        'Two fails over to B, One to D. B takes L2, and D takes L1. L1 cannot start on D, for the same reason. No other node takes One.',
     });
   });
 
@@ -152,16 +135,16 @@ describe('the phases of a run', () => {
   const table: readonly (readonly [Design, actions: string, labels: string, state: string, result: string])[] = [
     ['twoNodes', '0s fail node HostA', 'Fails, Detected, Fails over, Available', 'online', 'All roles are back after …'],
     ['twoNodes', '0s fail resource VM1', 'Fails, Starts, Available', 'online', 'VM1 is back after …'],
-    ['twoNodes', '0s fail disk LUN1', 'Fails, Detected, Fails over, Stays down', 'failed', 'VM1 stays down'],
+    ['twoNodes', '0s fail disk LUN1', 'Fails, Detected, Fails over, Retries, Stays down', 'failed', 'VM1 stays down'],
     ['twoNodes', '0s fail workload "Order entry"', 'Fails', 'failed', 'Order entry stays down'],
     ['twoNodes', '0s fail node HostA, 2m fail witness', 'HostA fails, Detected, Fails over, Available, Witness fails, Stops', 'failed', 'The cluster stopped: 1 of 3 votes, 2 needed'],
     ['unswitched', '0s fail network LAN', 'Fails', 'warning', 'The design does not say what this failure does'],
     ['lab', '0s fail node LAB-03', 'Fails, Detected, Waits, Fails over, Available, Rebalances, Result', 'online', 'All roles are back after …'],
-    ['guests', '0s fail node HV-01', 'Fails, Detected, In guests, Waits, Fails over, Available', 'online', 'All roles are back after …'],
+    ['guests', '0s fail node HV-01', 'Fails, Detected, In guests, Partly back, Waits, Fails over, Available', 'online', 'All roles are back after …'],
     ['unswitched', '0s fail network LAN, 0s fail resource VM1, 1h fail witness', '2 actions, Starts, Not tested, Witness fails', 'warning', 'VM1 is down for at least …; not all is tested'],
     ['lab', '0s fail witness', 'Fails', 'online', 'No outage'],
     ['lab', '0s fail storage Array', 'Fails, Stays down', 'failed', '4 VMs stay down'],
-    ['lab', '0s move group WEB-01 to LAB-03 live', 'Moves, No outage', 'online', 'No outage'],
+    ['lab', '0s move group WEB-01 to LAB-03 live', 'WEB-01 is moved, No outage', 'online', 'No outage'],
     ['lab', '0s drain node LAB-02', 'LAB-02 is drained, Moves, Available', 'online', 'BUILD-01 is back after …'],
   ];
   it.each(table)('of %s with “%s” are %s', (design, actions, labels, state, headline) => {
@@ -207,8 +190,8 @@ describe('a fault that is added at the end of a run', () => {
       ...input,
       actions: [...input.actions, { ...actionOf(`${back_ms}ms fail node LAB-02`), apart: true }],
     });
-    const { stop = 0, headline = '' } = describePhases(shop, run)[4] ?? {};
-    expect(withoutTimes(headline)).toBe('Shop is back after …');
+    const { stop = 0, sentence } = describePhases(shop, run)[4] ?? {};
+    expect(sentence).toBe('Shop is available again.');
     expect(runToEnd(timelineRows(shop, run))[0]?.bars.findLast(({ step }) => step <= stop)?.state).toBe('online');
   });
 
@@ -226,10 +209,10 @@ describe('a fault that is added at the end of a run', () => {
 
 describe('a failure that is added at the time of another', () => {
   it.each([
-    ['fail node LAB-02', 'fail node LAB-01', 'LAB-02 fails', /^LAB-02 loses power. WEB-02 and BUILD-01 stop.$/],
+    ['fail node LAB-02', 'fail node LAB-01', 'LAB-02 loses power', /^WEB-02 and BUILD-01 stop.$/],
     ['fail node LAB-02', 'fail witness', 'Witness fails', /^(?!.*stop)/],
     ['fail witness', 'fail node LAB-02', 'Witness fails', /^(?!.*stop)/],
-    ['fail witness', 'fail node LAB-02', 'LAB-02 fails', /WEB-02 and BUILD-01 stop.$/],
+    ['fail witness', 'fail node LAB-02', 'LAB-02 loses power', /WEB-02 and BUILD-01 stop.$/],
     [
       'fail node LAB-02',
       'disconnect node LAB-03 from storage Array',
@@ -375,9 +358,15 @@ describe('the load balancer', () => {
   );
 
   it.each([
-    ['0s fail node HV-03', /^Fails .*, Fails over 4 min 20 s: V fails over to HV-02, Available 5 min 4\d s: V is back/],
-    ['0s fail node HV-02', /^Fails .*, Detected 20 s: .*, Rebalances .*, Result at the end: No outage$/],
-    ['1h fail node HV-03', /^Rebalances .*: The cluster rebalances its roles, HV-03 fails 1 h: HV-03 fails, /],
+    [
+      '0s fail node HV-03',
+      /^Fails .*, Fails over 4 min 20 s: V fails over to HV-02, Available 5 min 4\d s: V has started/,
+    ],
+    ['0s fail node HV-02', /^Fails .*, Detected 20 s: .*, Rebalances .*, No outage at the end: No outage$/],
+    [
+      '1h fail node HV-03',
+      /^Rebalances .*: B moves to HV-02, to balance the load, HV-03 fails 1 h: HV-03 loses power, /,
+    ],
   ])('is no part of the failover after “%s”', (action, expected) => {
     const run = runOf(cluster, [action]);
     expect(run.events.some(({ text }) => text.includes('to balance'))).toBe(true);

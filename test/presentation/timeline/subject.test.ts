@@ -19,7 +19,6 @@ const machine = (name: string, more = '', owner = 'HV-01') =>
 const eight = Array.from({ length: 8 }, (_, index) => machine(`M${index}`, index === 4 ? 'boot_time = 2m' : '')).join(
   '',
 );
-const sql = (more = '') => `group DB { owner = HV-01  resource Engine { type = "SQL Server"  ${more} } }\n`;
 
 describe('the subject of a run', () => {
   it.each([
@@ -48,11 +47,11 @@ describe('the subject of a run', () => {
     expect([names[0], names.at(-1)]).toEqual(['M4', 'Late']);
   });
 
-  it('gives its title to the wait in which it is back', () => {
+  it('has a phase in which it is back, although the cluster still waits', () => {
     const design = guestDesign({ version: '2022', hosts: [1, 2, 3], group: 'owner = A' });
     const { phases } = runViewOf(...runOf(`${design}\napplication Shop { needs = App }`, failure), identity);
-    expect(phases.find(({ isWaiting }) => isWaiting)?.headline).toBe('Shop is back');
-    expect(phases.filter(({ sentence }) => sentence.includes('Shop is down'))).toHaveLength(1);
+    const wait = phases.findIndex(({ isWaiting }) => isWaiting);
+    expect(phases[wait - 1]?.sentence).toBe('Shop is available again.');
   });
 });
 

@@ -1,0 +1,118 @@
+/** The facts about the services and applications that stop or come back. */
+
+import type { Cluster } from '../../model/cluster';
+import { isOfApplication } from '../../run/outages';
+import { firstStepOfOutage, outageAt } from '../../run/status/outage-steps';
+import type { ShownState } from '../../run/status/states';
+import { statusesAt, type Statuses } from '../../run/status/statuses';
+import { eventOf, subjectKey, type Outage, type Run, type TraceEvent } from '../../run/trace';
+import { groupBy } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
+import { applicationsDownAt } from '../result/applications';
+import { factOf, type Fact, type OutageFactKind } from './fact';
+
+/** The outages of a run by the ids of the events in which they begin and end. It includes the roles of guest clusters. */
+export const outageEdges = memoize((run: Run) => {
+  const guestRoles = new Set<string>();
+  for (const { subject } of run.events)
+    if (subject.kind === 'group' && subject.cluster !== undefined) guestRoles.add(subjectKey(subject));
+  const outages = [...run.outages, ...run.unlistedOutages.filter(({ subject }) => guestRoles.has(subjectKey(subject)))];
+  return {
+    beginning: groupBy(outages, (outage) => firstStepOfOutage(run, outage)),
+    ending: groupBy(outages, ({ ended }) => ended),
+  };
+});
+
+export function isAnythingDown(cluster: Cluster, run: Run, step: number): boolean {
+  const isOpen = (outage: Outage): boolean =>
+    step < (outage.ended ?? Infinity) && firstStepOfOutage(run, outage) <= step;
+  return ofServices(run.outages).some(isOpen) || applicationsDownAt(cluster, run, step).length > 0;
+}
+
+function ofServices(outages: readonly Outage[] = []): readonly Outage[] {
+  return outages.filter((outage) => !isOfApplication(outage));
+}
+
+const lossesByState: Readonly<Partial<Record<ShownState, OutageFactKind>>> = {
+  paused_critical: 'paused',
+  no_storage: 'withoutStorage',
+  cut_off: 'cutOff',
+  no_network: 'cutOff',
+};
+
+function kindOfLoss({ subject }: Outage, event: TraceEvent, statuses: Statuses): OutageFactKind {
+  if (event.code === 'saving' && subject.kind === 'virtual_machine') return 'saved';
+  const status = statuses.of(subject);
+  if (status?.service === 'partial') return 'partlyDown';
+  return (status && lossesByState[status.reason]) ?? 'down';
+}
+
+function kindOfReturn({ events }: Run, { subject }: Outage, event: TraceEvent): OutageFactKind {
+  if (subject.kind !== 'virtual_machine' && subject.kind !== 'workload') return 'available';
+  if (event.code === 'resumed') return 'resumed';
+  if (event.code === 'restored' || eventOf(events, event.cause ?? 0)?.code === 'restoring') return 'restored';
+  return event.from === 'starting' ? 'booted' : 'available';
+}
+
+/** Leaves out a workload that changes together with its virtual machine, and a guest cluster that does with its roles. */
+function withoutImplied(cluster: Cluster, facts: readonly Fact[]): readonly Fact[] {
+  const keyOf = (kind: string, key: string | undefined, { time_ms }: TraceEvent) => `${kind} ${key ?? ''} ${time_ms}`;
+  const told = new Set(facts.map(({ subject, event }) => keyOf(subject.kind, subject.name.toLowerCase(), event)));
+  return facts.filter(({ subject: { kind, name }, event }) => {
+    if (kind === 'workload')
+      return !told.has(keyOf('virtual_machine', cluster.workloads.get(name.toLowerCase())?.machine, event));
+    const roles = kind === 'guest_cluster' ? cluster.guestClusters.get(name.toLowerCase())?.groups : undefined;
+    return !roles?.some(({ key }) => told.has(keyOf('group', key, event)));
+  });
+}
+
+/** Returns the virtual machines that lose their node while they start. Their outages have begun before. */
+function abortedStarts(cluster: Cluster, run: Run, events: readonly TraceEvent[]): readonly Fact[] {
+  return events.flatMap((event) => {
+    const { kind, to, cause } = event;
+    if (kind !== 'resource' || to !== 'offline' || eventOf(run.events, cause ?? 0)?.code !== 'lost_power') return [];
+    const machine = cluster.virtualMachines.get(event.subject.name.toLowerCase());
+    return machine && outageAt({ run, step: (cause ?? 0) - 1 }, machine)
+      ? { ...factOf('down', event), subject: machine }
+      : [];
+  });
+}
+
+/** An application follows its members, so it is told after the last event that stops one or brings one back. */
+function applicationFacts(cluster: Cluster, run: Run, events: readonly TraceEvent[]): readonly Fact[] {
+  const [first] = events;
+  const last = events.at(-1);
+  if (!first || !last) return [];
+  const { beginning, ending } = outageEdges(run);
+  const before = new Set(applicationsDownAt(cluster, run, first.id - 1));
+  const after = new Set(applicationsDownAt(cluster, run, last.id));
+  const loss = factOf('down', events.findLast(({ id }) => beginning.has(id)) ?? last);
+  const back = factOf('available', events.findLast(({ id }) => ending.has(id)) ?? last);
+  return [
+    ...[...after].filter((subject) => !before.has(subject)).map((subject) => ({ ...loss, subject })),
+    ...[...before].filter((subject) => !after.has(subject)).map((subject) => ({ ...back, subject, reason: 'members' })),
+  ];
+}
+
+/** Returns the outages that begin or end in some events, which follow each other. */
+export function outageFacts(cluster: Cluster, run: Run, events: readonly TraceEvent[]): readonly Fact[] {
+  const { beginning, ending } = outageEdges(run);
+  const stop = events.at(-1)?.id ?? 0;
+  const statuses = statusesAt(cluster, run, stop);
+  const losses = events.flatMap((event) =>
+    ofServices(beginning.get(event.id)).map((outage) => ({
+      ...factOf(kindOfLoss(outage, event, statuses), event),
+      subject: outage.subject,
+    })),
+  );
+  const returns = events.flatMap((event) =>
+    ofServices(ending.get(event.id))
+      .filter(({ subject }) => !outageAt({ run, step: stop }, subject))
+      .map((outage) => ({ ...factOf(kindOfReturn(run, outage, event), event), subject: outage.subject })),
+  );
+  return [
+    ...withoutImplied(cluster, [...losses, ...abortedStarts(cluster, run, events)]),
+    ...withoutImplied(cluster, returns),
+    ...applicationFacts(cluster, run, events),
+  ];
+}

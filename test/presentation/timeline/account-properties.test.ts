@@ -1,0 +1,40 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { describeFacts } from '../../../src/presentation/timeline/fact-words';
+import { factsOfPhase } from '../../../src/presentation/timeline/facts';
+import { phasesOf } from '../../../src/presentation/timeline/phases';
+import { futileRetries } from '../../../src/presentation/timeline/retries';
+import { historyOf } from '../../../src/run/history';
+import type { TraceEvent } from '../../../src/run/trace';
+import { anyDesign } from '../../analysis/any-design';
+import { anyActions } from '../../analysis/any-scenario';
+import { clusterOf } from '../../support/design';
+import { propertyRuns } from '../../support/property-runs';
+import { runOf } from '../../support/result';
+
+function isEssential({ kind, from, to }: TraceEvent): boolean {
+  const isFailedStart = kind === 'resource' && from === 'online_pending' && to === 'failed';
+  return isFailedStart || (kind === 'quorum' && to === 'stopped');
+}
+
+it('each phase tells its facts once, agrees with its picture, and leaves out no lost quorum or failed start', () => {
+  const property = fc.property(anyDesign, anyActions, (text, actionsFor) => {
+    const [cluster, run] = runOf(text, actionsFor(clusterOf(text)).join('; '));
+    const phases = phasesOf(run);
+    const told = new Set<TraceEvent>();
+    for (const [index, phase] of phases.entries()) {
+      const facts = factsOfPhase(cluster, run, phase, phases[index - 1]?.stop ?? 0);
+      const sentences = describeFacts(cluster, run, facts);
+      expect(sentences).toEqual([...new Set(sentences)]);
+      if (index < phases.length - 1) expect(sentences, `${phase.kind} from ${phase.first}`).not.toEqual([]);
+      const state = historyOf(run).at(phase.stop);
+      for (const { kind, subject, node, event } of facts) {
+        told.add(event);
+        if (kind === 'moved') expect(state.get('group', subject.name, 'owner') ?? node).toBe(node);
+      }
+    }
+    const untold = run.events.filter((event) => !told.has(event) && !futileRetries(run).has(event.id));
+    expect(untold.filter(isEssential).map((event) => event.text)).toEqual([]);
+  });
+  fc.assert(property, { numRuns: propertyRuns(200) });
+});
