@@ -66,7 +66,7 @@ function addExplain(program: Command, onCall: OnCall): void {
   program
     .command('explain')
     .description('explain a rule, or a block or attribute of the language')
-    .argument('<code>', 'code of a finding, such as network/single-path, or a word, such as node or boot_time')
+    .argument('<code>', 'code of a finding, such as network/single-path, or a word, such as node, boot_time or expect')
     .action((code: string) => {
       onCall({ command: 'explain', code });
     });

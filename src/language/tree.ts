@@ -106,7 +106,12 @@ export interface ActionPhrase {
 }
 
 export type ExpectTerm =
-  | { readonly kind: 'state'; readonly subject: SubjectPhrase; readonly state: Word; readonly on: Word | undefined }
+  | {
+      readonly kind: 'state';
+      readonly subject: SubjectPhrase;
+      readonly state: Word;
+      readonly on: LocationPhrase | undefined;
+    }
   | { readonly kind: 'owned'; readonly subject: SubjectPhrase; readonly by: Word }
   | { readonly kind: 'outage'; readonly subject: SubjectPhrase; readonly below: NumberValue }
   | { readonly kind: 'no_outage'; readonly subject: SubjectPhrase }
@@ -118,6 +123,12 @@ export type ExpectTerm =
 /** A name with an optional kind: `group VM2` or `VM2`. */
 export interface SubjectPhrase {
   readonly kind: Word | undefined;
+  readonly name: Word;
+}
+
+/** What follows `on`: the name of a node, virtual machine or site, or `site` and a name. */
+export interface LocationPhrase {
+  readonly kind: 'site' | undefined;
   readonly name: Word;
 }
 

@@ -1,7 +1,8 @@
 /** The site and fault domain of a node or other device. */
 
+import type { ExpectTerm } from '../language/tree';
 import type { Cluster } from './cluster';
-import type { ClusterNode, DeclaredNode, Server, Storage, Switch } from './elements';
+import type { ClusterNode, DeclaredNode, Server, Site, Storage, Switch } from './elements';
 
 /** Returns the key of a device's site, which can also be that of its rack; undefined if it has none. */
 export function siteOf(
@@ -30,4 +31,12 @@ export function areInDifferentSites(cluster: Cluster, one: ClusterNode, other: C
 export function sitesOfNodes(cluster: Cluster): readonly string[] {
   const names = [...new Set(cluster.nodes.all.flatMap((node) => cluster.sites.get(siteOf(cluster, node))?.name ?? []))];
   return names.length > 1 ? names : [];
+}
+
+/** Returns the site that an expectation names after `on`. Without `site` before it, a name means a node or virtual machine first. */
+export function expectedSiteOf(cluster: Cluster, term: ExpectTerm | undefined): Site | undefined {
+  if (term?.kind !== 'state' || !term.on) return undefined;
+  const key = term.on.name.text.toLowerCase();
+  const computer = cluster.nodes.get(key) ?? cluster.virtualMachines.get(key);
+  return computer && term.on.kind !== 'site' ? undefined : cluster.sites.get(key);
 }

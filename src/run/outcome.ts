@@ -6,6 +6,7 @@ import { durationOf, formatRounded } from '../model/duration';
 import { isDiskResource, isAccessPoint } from '../model/elements';
 import { findGroup } from '../model/guest-clusters';
 import { machinesOf } from '../model/owners';
+import { expectedSiteOf } from '../model/sites';
 import { formatState } from '../util/text';
 import { checkAllServices } from './all-services';
 import { allOutagesOf } from './applications';
@@ -30,6 +31,7 @@ import {
   isServing,
   machineSubject,
   locationOfSubject,
+  siteOfSubject,
   stateOf,
 } from './subjects';
 import { type ExpectationVerdict, subjectOf, type StateValue, type Subject } from './trace';
@@ -62,12 +64,13 @@ function subjectBehind(cluster: Cluster, { kind, name }: Subject): Subject | und
   return standsForRole ? subjectOf('group', role.name) : undefined;
 }
 
-function describerOf(cluster: Cluster, subject: Subject, expected: string): Claim['describe'] {
+function describerOf(cluster: Cluster, subject: Subject, expected: string, namesSite = false): Claim['describe'] {
   const machine = machineSubject(cluster, subject);
   return (state) => {
     const word = formatState(String(stateOf(cluster, state, subject) ?? 'unknown'));
     const place = locationOfSubject(cluster, state, subject);
-    const reported = place === null ? word : `${word} on ${String(place)}`;
+    const inSite = namesSite ? ` in ${siteOfSubject(cluster, state, subject)?.name ?? 'no site'}` : '';
+    const reported = place === null ? word : `${word} on ${String(place)}${inSite}`;
     if (expected !== 'serving' || word !== 'online' || isInState(cluster, state, subject, expected)) return reported;
     const isBooting = machine && state.get('virtual_machine', machine.name, 'state') === 'starting';
     return isBooting ? `${reported} (still booting)` : `not serving, although reported as ${reported}`;
@@ -111,11 +114,14 @@ function claimOf(run: RunRecord, term: ExpectTerm): Claim | undefined {
   }
   const { on } = term;
   if (subject.kind === 'application' && !on) return claimOfApplication(run, subject, term.state.text);
+  const site = expectedSiteOf(cluster, term);
+  const isThere = (state: ClusterState): boolean => {
+    if (site) return siteOfSubject(cluster, state, subject)?.key === site.key;
+    return on === undefined || (on.kind !== 'site' && isOn(cluster, state, subject, on.name.text));
+  };
   const own: Claim = {
-    holds: (state) =>
-      isInState(cluster, state, subject, term.state.text) &&
-      (on === undefined || isOn(cluster, state, subject, on.text)),
-    describe: describerOf(cluster, subject, term.state.text),
+    holds: (state) => isInState(cluster, state, subject, term.state.text) && isThere(state),
+    describe: describerOf(cluster, subject, term.state.text, site !== undefined),
   };
   const needed = term.state.text === 'serving' ? subjectBehind(cluster, subject) : undefined;
   if (!needed) return own;

@@ -4,7 +4,7 @@ import type { Declaration } from '../language/declaration';
 import { subjectKinds } from '../language/schema/actions';
 import type { Block, SubjectPhrase } from '../language/tree';
 import type { Cluster } from '../model/cluster';
-import { type ClusterNode, isAvailabilityGroup, type VirtualMachine } from '../model/elements';
+import { type ClusterNode, isAvailabilityGroup, type Site, type VirtualMachine } from '../model/elements';
 import { allGroups, findGroup, guestOf } from '../model/guest-clusters';
 import { kindsBySlot } from '../model/kinds';
 import { siteLinks } from '../model/links';
@@ -12,6 +12,7 @@ import { machineMb, nodeMb } from '../model/memory';
 import { disksUsedBy } from '../model/needs/storage';
 import { machinesOf, startingMachines } from '../model/owners';
 import { usableReplicaOf } from '../model/replicas';
+import { siteOf } from '../model/sites';
 import type { ClusterState } from './state';
 import { subjectOf, type StateValue, type Subject, type SubjectKind } from './trace';
 
@@ -219,6 +220,13 @@ export function nodeOfOwner(cluster: Cluster, state: ClusterState, owner: StateV
   const key = String(owner).toLowerCase();
   const member = cluster.nodes.get(key) ? undefined : cluster.virtualMachines.get(key);
   return cluster.nodes.get(member ? String(locationOfSubject(cluster, state, member)).toLowerCase() : key);
+}
+
+/** Returns the site of the node that a subject is on. For a subject in a virtual machine, that node is the host. */
+export function siteOfSubject(cluster: Cluster, state: ClusterState, subject: Subject): Site | undefined {
+  const place = subject.kind === 'node' ? subject.name : locationOfSubject(cluster, state, subject);
+  const node = place === null ? undefined : nodeOfOwner(cluster, state, place);
+  return node && cluster.sites.get(siteOf(cluster, node));
 }
 
 /**

@@ -110,6 +110,7 @@ const statement = pick(
   'at  5M  partition [ A ,B ] from [C]',
   'expect cluster running',
   'expect A online on B within 3m',
+  'expect A online on site B always',
 );
 
 const declaration = fc.oneof(

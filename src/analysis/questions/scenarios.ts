@@ -31,7 +31,7 @@ function rolesChangingSite(cluster: Cluster, { initial, events }: Run): Readonly
   return new Set(moves.map(({ subject }) => subject.name));
 }
 
-/** Returns an expectation without what it says about a node; nothing if that is all that it says. */
+/** Returns an expectation without what it says about a node or site; nothing if that is all that it says. */
 function onAnyNode(expectation: TimedExpectation): readonly TimedExpectation[] {
   const { statement } = expectation;
   const { term } = statement;

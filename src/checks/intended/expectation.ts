@@ -46,14 +46,20 @@ const clusterStates: Readonly<Record<string, string>> = {
 /** Words between a role and the node on which it is expected. */
 const leadingToNode: ReadonlySet<string> = new Set(['on', 'to', 'move', 'failover', 'node']);
 
+/** A loose line reads `in` as `within`. */
+const leadingToSite: ReadonlySet<string> = new Set([...leadingToNode, 'site', 'within', 'at']);
+
 function stateTerm(subject: string, kind: SubjectKind | undefined, words: readonly string[], node?: Name) {
   if (node && words.includes('owned') && words.every((word) => ['owned', 'by', 'node'].includes(word)))
     return `${subject} owned by ${node.written}`;
-  const [state = node && 'online', ...others] = words.filter((word) => !(node && leadingToNode.has(word)));
+  const isSite = node?.kinds.includes('site') === true && !words.includes('node');
+  const leading = isSite ? leadingToSite : leadingToNode;
+  const [state = node && 'online', ...others] = words.filter((word) => !(node && leading.has(word)));
   if (state === undefined || others.length > 0 || !expectedStates.includes(state)) return undefined;
-  if (node && !words.some((word) => leadingToNode.has(word))) return undefined;
+  if (node && !words.some((word) => leading.has(word))) return undefined;
   const [own, other] = stateWordsFor(kind, state);
-  return `${subject} ${own && !other ? own : state}${node ? ` on ${node.written}` : ''}`;
+  const on = words.includes('site') ? 'on site' : 'on';
+  return `${subject} ${own && !other ? own : state}${node ? ` ${on} ${node.written}` : ''}`;
 }
 
 /** Returns the end of an expectation that says when it is checked; undefined if that is not clear. */

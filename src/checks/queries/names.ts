@@ -210,6 +210,8 @@ function quorumsIn(bound: BoundDeclaration, { cluster }: Design): readonly Quoru
 /** The namespaces of owners: nodes or, in a guest cluster, virtual machines. */
 const owners: readonly Namespace[] = ['node', 'virtual_machine'];
 
+const ownersAndSites: readonly Namespace[] = [...owners, 'site'];
+
 /** Checks whether the role or resource with this name belongs to a guest cluster. */
 function isInGuestCluster(names: NameIndex, namespace: 'group' | 'resource', name: string): boolean {
   const place = names.find(namespace, name.toLowerCase())?.place;
@@ -253,7 +255,8 @@ function inStatement(
   if (!term || !('subject' in term)) return [];
   const subject = at(term.subject.name, namespacesOf(term.subject));
   if (term.kind === 'owned') return [subject, at(term.by, owners)];
-  return term.kind === 'state' && term.on ? [subject, at(term.on, owners)] : [subject];
+  if (term.kind !== 'state' || !term.on) return [subject];
+  return [subject, at(term.on.name, term.on.kind === 'site' ? singleNamespaces.site : ownersAndSites)];
 }
 
 function namespacesOf({ kind }: SubjectPhrase): readonly Namespace[] {

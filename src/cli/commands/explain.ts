@@ -1,11 +1,12 @@
-/** `hacluster explain`: prints the page of a rule, or a block or attribute of the language. */
+/** `hacluster explain`: prints the page of a rule, or a block, attribute or statement of the language. */
 
 import { placesOfAttribute } from '../../checks/edits/defaults';
 import pages from '../../checks/rule-pages.json';
 import { exampleOfBlock } from '../../language/reference/block-examples';
 import { describeDefault, describeRange, describeType } from '../../language/reference/describe';
 import { describePlaces, formatActionPattern } from '../../language/reference/markdown';
-import { actionForms } from '../../language/schema/actions';
+import { actionForms, expectedStates, subjectKinds } from '../../language/schema/actions';
+import { expectForms, expectTimeForms, type ExpectForm } from '../../language/schema/expectations';
 import { blocks, blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema, BlockSchema } from '../../language/schema/types';
 import { certainBlock } from '../../model/bind/suggestions';
@@ -61,23 +62,56 @@ function attributeSections({ attributes }: BlockSchema): Printout {
   ]);
 }
 
+function exampleSection(keyword: string): Printout {
+  const lines = exampleOfBlock(keyword).split('\n');
+  return section(
+    'Example:',
+    lines.map((line) => unwrapped(`  ${line}`)),
+  );
+}
+
+function patternLine({ pattern }: { readonly pattern: string }): string {
+  return `  ${formatActionPattern(pattern)}`;
+}
+
+function statementSections(): Printout {
+  return [
+    ...section('Actions:', actionForms.map(patternLine)),
+    ...section('Expectations:', expectForms.map(patternLine)),
+    '',
+    "'hacluster explain expect' describes the expectations.",
+  ];
+}
+
 function blockText(keyword: string, schema: BlockSchema): Printout {
-  const actions = schema.statements ? actionForms : [];
   return [
     heading(keyword),
     schema.doc,
     ...describePlaces(keyword, schema),
-    ...section(
-      'Example:',
-      exampleOfBlock(keyword)
-        .split('\n')
-        .map((line) => unwrapped(`  ${line}`)),
-    ),
+    ...exampleSection(keyword),
     ...attributeSections(schema),
-    ...section(
-      'Actions:',
-      actions.map(({ pattern }) => `  ${formatActionPattern(pattern)}`),
-    ),
+    ...(schema.statements ? statementSections() : []),
+  ];
+}
+
+function expectText(): Printout {
+  const formLines = (form: ExpectForm): readonly string[] => [patternLine(form), `    ${form.doc}`];
+  return [
+    heading('expect'),
+    'A line of a scenario that says what must be true.',
+    ...exampleSection('scenario'),
+    ...section('Forms:', expectForms.flatMap(formLines)),
+    ...section('NAME:', [
+      `  If several elements have the name, write the kind before it: ${formatList(subjectKinds, 'or')}.`,
+    ]),
+    ...section('STATE:', [
+      `  ${expectedStates.join(', ')}`,
+      "  'online' is what the cluster reports. 'serving' means that clients can use the element.",
+    ]),
+    ...section('WHEN:', [
+      ...expectTimeForms.flatMap(formLines),
+      '  Without a time, the state is checked at the end of the run.',
+    ]),
   ];
 }
 
@@ -106,6 +140,7 @@ function explainWord(word: string): CommandOutcome {
 export function explainCommand({ code: typed }: ExplainCall): CommandOutcome {
   // A finding shows its code in brackets, which are easily copied with it.
   const code = typed.replace(/^\[(.*)\]$/, '$1').toLowerCase();
+  if (['expect', 'expectation', 'expectations'].includes(code)) return printedOutcome(expectText(), true);
   const mayBeRule = code.includes('/') || pages.some((candidate) => candidate.code.endsWith(`/${code}`));
   const isAttribute = placesOfAttribute(code).some(({ name }) => name === code);
   if (blockSchema(code) || isAttribute || !mayBeRule) return explainWord(code);

@@ -1,7 +1,7 @@
 /** Parses the `expect` statements of a scenario. */
 
 import { actionForms, expectedStates, subjectKinds } from '../schema/actions';
-import type { ExpectStatement, ExpectTerm, ExpectTime, SubjectPhrase } from '../tree';
+import type { ExpectStatement, ExpectTerm, ExpectTime, LocationPhrase, SubjectPhrase } from '../tree';
 import { isWord, wordOfToken, type Cursor } from './cursor';
 import {
   reportLineProblem,
@@ -87,11 +87,20 @@ function parseState(line: ParsedLine, subject: SubjectPhrase): ExpectTerm | unde
     );
   }
   line.at += 1;
-  const on = takeWord(line, 'on') ? takeName(line, 'the name of a node') : undefined;
+  const on = takeWord(line, 'on') ? parseLocation(line) : undefined;
   return line.failed ? undefined : { kind: 'state', subject, state: wordOfToken(token), on };
 }
 
 const timeWords = ['always', 'within', 'at'];
+
+function parseLocation(line: ParsedLine): LocationPhrase | undefined {
+  // A node can be called `site`.
+  const next = line.tokens[line.at + 1];
+  const isLastWord = !next || (next.kind === 'name' && timeWords.includes(next.text));
+  const kind = !isLastWord && takeWord(line, 'site') ? 'site' : undefined;
+  const name = takeName(line, `the name of a ${kind ?? 'node or site'}`);
+  return name && { kind, name };
+}
 
 function parseSubject(line: ParsedLine): SubjectPhrase | undefined {
   const first = takeName(line, 'the name of an element');

@@ -202,6 +202,7 @@ A \`scenario\` contains lines \`at TIME ACTION\` and \`expect RESULT [TIME]\`.
 Results:
 
 - \`NAME STATE [on NODE]\`, where STATE is one of ${codeList(expectedStates)}. \`serving\` means that clients can use it: the guest operating system or workload has started. A network name or IP address only counts as serving while its role is serving. A file server or share only counts as serving while the network name of its role is serving. Outages are counted in the same way. An application is \`serving\` or \`down\`.
+- \`NAME STATE on SITE\`: on any node of the site. What runs in a virtual machine is in the site of its host. If a node or virtual machine has the same name as the site, write \`on site SITE\`.
 - \`all services serving\`: every virtual machine, workload, role, guest cluster and NLB cluster that should run. This includes unprotected services.
 - \`NAME owned by NODE\`
 - \`outage of NAME below DURATION\`, \`no outage of NAME\`

@@ -95,7 +95,8 @@ function partsOf(item: Item, text: string): readonly Span[] {
     case 'expect': {
       const { span, term } = item;
       const subject = term && 'subject' in term ? [term.subject.name.span] : [];
-      const owner = term?.kind === 'owned' ? [term.by.span] : term?.kind === 'state' && term.on ? [term.on.span] : [];
+      const owner =
+        term?.kind === 'owned' ? [term.by.span] : term?.kind === 'state' && term.on ? [term.on.name.span] : [];
       return [span, ...subject, ...owner];
     }
   }

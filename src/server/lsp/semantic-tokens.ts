@@ -110,7 +110,7 @@ function inExpectation({ term }: ExpectStatement): readonly Coloured[] {
   const subject: Coloured = { span: name.span, type: typeOf(kind?.text ?? '') };
   if (term.kind === 'owned') return [subject, { span: term.by.span, type: typeOf('node') }];
   if (term.kind !== 'state') return [subject];
-  const on = term.on ? [{ span: term.on.span, type: typeOf('node') }] : [];
+  const on = term.on ? [{ span: term.on.name.span, type: typeOf(term.on.kind ?? 'node') }] : [];
   return [subject, { span: term.state.span, type: enumMember }, ...on];
 }
 

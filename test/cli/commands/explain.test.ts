@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest';
 import { knownCodes } from '../../../src/checks/codes';
 import { everyBlockDesign } from '../../../src/language/reference/block-examples';
+import { wordingsOf } from '../../../src/language/schema/actions';
+import { expectForms } from '../../../src/language/schema/expectations';
 import { blocks } from '../../../src/language/schema/schema';
 import { errorsOf } from '../../checks/support';
+import { designOf } from '../../support/design';
 import { run, runInTerminal } from '../run';
 
 it('prints every part of the page of each rule, without the links and tables of Markdown', async () => {
@@ -57,4 +60,17 @@ it.each([
 ])('in a terminal, explain %s names %s, and describes it: %s', async (words, name, isDescribed) => {
   const { stdout } = await runInTerminal(['explain', ...words.split(' ')]);
   expect([stdout.includes(name), stdout.includes(`\n  ${name}: `)]).toEqual([true, isDescribed]);
+});
+
+it.each(['expect', 'expectations', 'scenario'])('explain %s lists the forms of expectations', async (word) => {
+  const { stdout, status } = await run(['explain', word]);
+  expect(status).toBe(0);
+  expect(stdout).toContain('  NAME STATE on NODE|SITE [WHEN]\n');
+  expect(stdout).toContain('  no data loss [of NAME]\n');
+});
+
+it.each(expectForms)('the parser accepts the form $pattern', ({ pattern }) => {
+  const values: Readonly<Record<string, string>> = { STATE: 'online', DURATION: '1m', WHEN: 'always' };
+  const lines = wordingsOf(pattern).map((words) => `expect ${words.map((word) => values[word] ?? word).join(' ')}`);
+  expect(designOf(`scenario S { ${lines.join('; ')} }`).bound.flatMap(({ findings }) => findings)).toEqual([]);
 });

@@ -145,6 +145,14 @@ describe('completion offers', () => {
     expect(labelsAt(`${base}scenario S {\n  at 0s fail node HostA\n  ${statement}\n}\n`)).toEqual(expected);
   });
 
+  it.each([
+    ['on ¦', ['HostA', 'Host B', 'East', 'site']],
+    ['on site ¦', ['East']],
+    ['on site East ¦', ['within', 'at', 'always']],
+  ])('where a role is expected: %s', (words, expected) => {
+    expect(labelsAt(`${base}site East\nscenario S {\n  expect VM1 online ${words}\n}\n`)).toEqual(expected);
+  });
+
   it('states, and names of all kinds, after expect', () => {
     expect(labelsAt(`${base}scenario S {\n  expect VM1 ¦\n}`)).toEqual(expect.arrayContaining(['online', 'owned']));
     const begin = labelsAt(`${base}scenario S {\n  expect ¦\n}`);

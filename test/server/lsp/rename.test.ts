@@ -65,6 +65,24 @@ describe('rename', () => {
       'W',
       'V Configuration is not declared: it gets its name from a virtual machine. Rename the virtual machine.',
     ],
+    [
+      'a site in expectations',
+      'site E¦\nscenario S { expect G online on E; expect G online on site E }',
+      'always',
+      'site always\nscenario S { expect G online on "always"; expect G online on site "always" }',
+    ],
+    [
+      'a site, but not the node with its name',
+      'site E\nnode E\nscenario S { expect G online on E; expect G online on site E¦ }',
+      'W',
+      'site W\nnode E\nscenario S { expect G online on E; expect G online on site W }',
+    ],
+    [
+      'not a node that would hide an expected site',
+      'site E\nnode N¦\nscenario S { expect G online on E }',
+      'E',
+      'E in line 3 would then refer to another element. Write its kind before the name, or use another name.',
+    ],
     ['the case alone', 'node host¦ { }\ngroup G { owner = host }', 'HOST', 'node HOST { }\ngroup G { owner = HOST }'],
     [
       'the second of a name alone',

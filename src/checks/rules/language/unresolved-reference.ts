@@ -7,7 +7,7 @@ import type { BoundDeclaration } from '../../../model/bind/declaration';
 import { storageReplicaAdvice } from '../../../model/bind/usual-words';
 import type { Design } from '../../../model/design';
 import type { ClusterNode } from '../../../model/elements';
-import { elementKinds, type Namespace } from '../../../model/kinds';
+import { elementKinds, namespaces as allNamespaces, type Namespace } from '../../../model/kinds';
 import { findQualifiedShare } from '../../../model/share-names';
 import type { Ref } from '../../../model/values';
 import { ofEach, concatenated } from '../../../util/arrays';
@@ -22,7 +22,7 @@ import { danglingKey } from '../../facts/names';
 import type { Checked } from '../../facts/types';
 import { dependencyTermsOf } from '../../queries/dependencies';
 import { machinesIn } from '../../queries/elements';
-import { danglingIn, spellingsOf, type Reference } from '../../queries/names';
+import { danglingIn, firstNamed, spellingsOf, type Reference } from '../../queries/names';
 import { attributeAt, hasSyntaxErrors } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
 import type { DeclarationRule, Found } from '../../rule';
@@ -54,7 +54,7 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
   if (shares) return shares;
   const asKind = attribute === 'witness' ? witnessNamedByKind(bound, design, ref) : undefined;
   if (asKind) return asKind;
-  const what = describeMissing(reference);
+  const what = describeMissing(design, reference);
   const machine = namespaces.includes('group') ? design.cluster.virtualMachines.get(ref.key) : undefined;
   if (machine?.group === '') {
     const message = `${what} is named ${ref.name}. The virtual machine ${machine.name} is not clustered: make it highly available first.`;
@@ -106,9 +106,12 @@ function sharesMeant({ cluster }: Checked, { ref }: Reference): Found | undefine
   };
 }
 
-/** A name in a scenario can mean many kinds of elements. */
-function describeMissing({ namespaces, attribute }: Reference): string {
-  const isSpecific = namespaces.length === 1 || attribute !== undefined;
+/** A name in a scenario can mean many kinds of elements. They are only listed if an element of another kind has it. */
+function describeMissing({ cluster }: Checked, { ref, namespaces, attribute }: Reference): string {
+  const isSpecific =
+    namespaces.length === 1 ||
+    attribute !== undefined ||
+    allNamespaces.some((kind) => firstNamed(cluster, kind, ref.key));
   return isSpecific
     ? `No ${formatList(
         namespaces.map((one) => elementKinds[one].label),

@@ -7,6 +7,7 @@ import type { ExpectTerm, Word } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
+import { expectedSiteOf, siteOf } from '../../../model/sites';
 import { replaceValue } from '../../edits/value-fixes';
 import { formatSomeNames, ruleThresholds } from '../../phrases';
 import type { DeclarationRule, Found } from '../../rule';
@@ -32,6 +33,7 @@ export const scenarioContradiction: DeclarationRule = {
       ...timed.expectations.flatMap(
         (expectation) =>
           onWrongNode(cluster, timed, expectation) ??
+          inWrongSite(cluster, timed, expectation) ??
           withoutNodes(cluster, timed, expectation) ??
           despitePowerLoss(cluster, timed, expectation) ??
           againstEarlier(cluster, timed, expectation) ??
@@ -59,7 +61,8 @@ function repeatedInPartition(cluster: Cluster, { action, place: { declaration } 
 }
 
 function nodeNameOf(term: ExpectTerm): Word | undefined {
-  return term.kind === 'owned' ? term.by : term.kind === 'state' ? term.on : undefined;
+  if (term.kind === 'owned') return term.by;
+  return term.kind === 'state' && term.on?.kind !== 'site' ? term.on?.name : undefined;
 }
 
 /** For a while, the cluster still reports what was on a failed node. */
@@ -96,6 +99,17 @@ function onWrongNode(cluster: Cluster, { steps }: TimedScenario, expectation: Ex
     related: [{ place: loss.place, message: `${node.name} fails here.` }],
     fixes,
   };
+}
+
+function inWrongSite(cluster: Cluster, { steps }: TimedScenario, expectation: Expectation): Found | undefined {
+  const { term, place } = expectation;
+  const site = expectedSiteOf(cluster, term);
+  const role = site && roleOfTerm(cluster, term);
+  if (!role || !expectsService(term)) return undefined;
+  const owners = possibleOwners(cluster, role).filter((owner) => siteOf(cluster, owner) === site.key);
+  if (owners.some((owner) => !lossDuring(cluster, steps, owner, expectation))) return undefined;
+  const obstacle = owners.length === 0 ? 'it has no possible owner' : 'its possible owners are without power';
+  return { message: `${role.name} is expected in ${site.name}, where ${obstacle}.`, place };
 }
 
 function withoutNodes(cluster: Cluster, { steps }: TimedScenario, expectation: Expectation): Found | undefined {
@@ -145,10 +159,19 @@ function subjectKeyOf(term: ExpectTerm): string {
   return 'subject' in term ? `${term.subject.kind?.text ?? ''} ${term.subject.name.text.toLowerCase()}` : term.kind;
 }
 
+/** Returns the key of the site that an expectation names, or that of the site of its node. */
+function siteKeyOf(cluster: Cluster, term: ExpectTerm): string | undefined {
+  const node = cluster.nodes.get(nodeNameOf(term)?.text.toLowerCase());
+  return node ? siteOf(cluster, node) : expectedSiteOf(cluster, term)?.key;
+}
+
 function areExclusive(cluster: Cluster, one: ExpectTerm, other: ExpectTerm): boolean {
   if (subjectKeyOf(one) !== subjectKeyOf(other)) return false;
   const [node, otherNode] = [one, other].map((term) => cluster.nodes.get(nodeNameOf(term)?.text.toLowerCase()));
   if (node && otherNode && node.key !== otherNode.key) return true;
+  const site = siteKeyOf(cluster, one);
+  const otherSite = siteKeyOf(cluster, other);
+  if (site !== undefined && otherSite !== undefined && site !== otherSite) return true;
   const states = [one, other].map((term) => ('state' in term ? term.state.text : ''));
   return opposites.includes(states.join(' ')) || opposites.includes(states.toReversed().join(' '));
 }

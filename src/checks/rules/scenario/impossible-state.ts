@@ -1,10 +1,18 @@
 /** The rule `scenario/impossible-state`, explained in docs/rules/scenario/impossible-state.md. */
 
-import { formatList } from '../../../util/text';
-import { stateWordsFor } from '../../intended/expectation';
+import { labelOfKind } from '../../../model/kinds';
+import { capitalised, formatList } from '../../../util/text';
+import { stateWordsFor, type SubjectKind } from '../../intended/expectation';
 import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
 import { kindOfSubject } from './steps';
+
+/** The kinds that have no owner, with their parts that have one. */
+const partsOnNodes: Partial<Record<SubjectKind, string>> = {
+  application: 'roles',
+  guest_cluster: 'roles',
+  nlb_cluster: 'hosts',
+};
 
 /** Finds expectations of a state that only other kinds of elements have, such as a role that is `up`. */
 export const impossibleState: DeclarationRule = {
@@ -18,11 +26,12 @@ export const impossibleState: DeclarationRule = {
           return [];
         const { term } = statement;
         const { subject } = term;
-        const [state, node] = term.kind === 'state' ? [term.state, term.on] : [undefined, term.by];
+        const [state, node] = term.kind === 'state' ? [term.state, term.on?.name] : [undefined, term.by];
         const place = { declaration, span: (state ?? subject.name).span };
         const kind = kindOfSubject(design.cluster, subject);
-        if (kind === 'application' && node) {
-          const message = `Application ${subject.name.text} is on no node. Expect this of one of its roles.`;
+        const parts = kind && partsOnNodes[kind];
+        if (parts && node) {
+          const message = `${capitalised(labelOfKind(kind))} ${subject.name.text} is on no node. Expect this of one of its ${parts}.`;
           return [{ message, place: { declaration, span: node.span } }];
         }
         if (!state) return [];

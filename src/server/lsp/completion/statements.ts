@@ -2,6 +2,7 @@
 
 import { CompletionItemKind } from 'vscode-languageserver';
 import { actionForms, expectedStates, subjectKinds, wordingsOf } from '../../../language/schema/actions';
+import { expectForms, expectTimeForms } from '../../../language/schema/expectations';
 import type { Token } from '../../../language/tokens';
 import type { Design } from '../../../model/design';
 import { guestOfResource } from '../../../model/guest-clusters';
@@ -23,21 +24,12 @@ const actionRows: readonly Row[] = actionForms.flatMap(({ pattern, doc }) =>
 );
 
 const subjects = ['SUBJECT', ...subjectKinds.map((kind) => `${kind}:${kind.toUpperCase()}`)].join('|');
-const times = '?within:DURATION|at:DURATION|always';
-
-/** The forms of `expect`, in the same notation as the table of actions. */
-const expectForms = [
-  { pattern: `${subjects} STATE ?on:OWNER ${times}`, doc: 'The subject is in this state.' },
-  { pattern: `${subjects} owned by OWNER ${times}`, doc: 'The subject is owned by this node.' },
-  { pattern: `outage of ${subjects} below DURATION`, doc: 'All outages of the subject together are shorter.' },
-  { pattern: `no outage of ${subjects}`, doc: 'The subject has no outage.' },
-  { pattern: `no data loss of ${subjects}`, doc: 'No data is lost. With a subject, only its data counts.' },
-  { pattern: `all services serving ${times}`, doc: 'Clients can use everything that should run.' },
-  { pattern: `cluster running|stopped ${times}`, doc: 'The cluster has quorum, or has lost it.' },
-];
+const times = expectTimeForms.map(({ pattern }) => pattern.replace(' ', ':')).join('|');
 
 const expectRows: readonly Row[] = expectForms.flatMap(({ pattern, doc }) =>
-  wordingsOf(pattern).map((words) => ({ words, doc })),
+  wordingsOf(pattern)
+    .flatMap((words) => wordingsOf(words.join(' ').replace('NAME', subjects).replace('WHEN', times)))
+    .map((words) => ({ words, doc })),
 );
 
 const notNames: ReadonlySet<string> = new Set([...subjectKinds, 'outage', 'no', 'cluster', 'all']);
@@ -65,6 +57,7 @@ function fills(word: string, token: Token | typeof list): boolean {
   if (token.kind === 'string') return word !== 'STATE';
   if (token.kind !== 'name') return false;
   if (word === 'STATE') return expectedStates.includes(token.text);
+  if (word === 'NODE' || word === 'SITE') return token.text !== 'site';
   return word !== 'SUBJECT' || !notNames.has(token.text);
 }
 
@@ -83,7 +76,6 @@ function nextWords(rows: readonly Row[], tokens: readonly (Token | typeof list)[
 const slots = new Map<string, readonly Namespace[]>([
   ...kindsBySlot,
   ...subjectKinds.map((kind) => [kind.toUpperCase(), [kind]] as const),
-  ['OWNER', ['node']],
   ['SUBJECT', ['application', 'group', 'resource', 'disk', 'node', 'workload']],
 ]);
 
