@@ -4,8 +4,8 @@ import { formatApplications } from '../../analysis/failures/wording';
 import { isAtLeast } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
-import { historyOf } from '../../run/history';
-import { formOf, subjectKey, type Run, type Subject, type SubjectKind } from '../../run/trace';
+import { statusesAt } from '../../run/status/statuses';
+import { formOf, subjectKey, subjectOf, type Run, type Subject, type SubjectKind } from '../../run/trace';
 import { firstWithStorageResiliency } from '../../simulation/rules';
 import { distinct, groupBy, unique } from '../../util/arrays';
 import { countOf, formatCount, formatList, formatSome } from '../../util/text';
@@ -84,7 +84,15 @@ const describeActions: Describe = (facts) => {
   if (form === 'fail node') return say(facts, 'loses power', 'lose power');
   if (form === 'rejoin node') return `The isolation of ${who(facts)} ends`;
   const actions = describeActionList(facts.map(({ event }) => event));
-  return [actions, (facts.length === 1 && actionEffects[form]) || ''];
+  return facts.length === 1 ? [actions, actionEffects[form] ?? ''] : actions;
+};
+
+/** The simulation only records the reason for a refusal in words. Of the moves that the cluster tries, one is explained. */
+const describeRefusals: Describe = (facts) => {
+  const [first] = facts;
+  if (first.reason === 'action') return facts.slice(0, maxNames).map(({ event }) => event.text);
+  const others = facts.filter(({ subject }) => subject.kind === 'group' && subject.name !== first.subject.name);
+  return [first.event.text, others.length > 0 ? `${who(others)} cannot be moved either` : ''];
 };
 
 const describeDown: Describe = (facts) => {
@@ -150,7 +158,7 @@ const describeArrivals: Describe = (facts) =>
     ? describeDestinations(facts, 'has migrated', 'have migrated')
     : describeDestinations(facts, ...verbOfMove(facts[0]));
 
-const describeDiskOwners: Describe = (all, _, run) => {
+const describeDiskOwners: Describe = (all, cluster, run) => {
   const facts = unique(all.toReversed(), ({ subject }) => subject.name).toReversed();
   const byNode = [...groupBy(facts, ({ node }) => node).values()];
   if (byNode.length > 2) return `${where(facts)} take ${who(facts)}`;
@@ -160,7 +168,7 @@ const describeDiskOwners: Describe = (all, _, run) => {
   );
   const [owner] = earlier;
   const isUp = (node: string): boolean => {
-    const state = historyOf(run).at(event.id).get('node', node, 'state');
+    const state = statusesAt(cluster, run, event.id).of(subjectOf('node', node))?.state;
     return state === 'up' || state === 'paused';
   };
   if (reason === 'role' && byNode.length === 1 && earlier.length === 1 && typeof owner === 'string' && isUp(owner))
@@ -210,8 +218,7 @@ const describeRetries: Describe = (facts) => {
 const wordings: Readonly<Record<FactKind, Describe>> = {
   action: describeActions,
   actionRefused: (facts) => formatSome(facts.map(({ event }) => describeRefused(event))),
-  // The simulation only records the reason for a refusal in words.
-  refused: (facts) => distinct(facts.map(({ event }) => event.text)).slice(0, maxNames),
+  refused: describeRefusals,
 
   lostPower: (facts) => say(facts, 'loses power', 'lose power'),
   heartbeatsMissed: (facts) => `The heartbeats of ${who(facts)} are missed`,
@@ -307,7 +314,7 @@ export function describeFacts(cluster: Cluster, run: Run, facts: readonly Fact[]
     .flatMap<Explained | string>((alike) => wordings[alike[0].kind](alike, cluster, run))
     .filter((sentence) => sentence !== '')
     .map((sentence) => (typeof sentence === 'string' ? because(sentence, undefined) : sentence));
-  return statements.flatMap(({ statement, reason }, index) => {
+  const sentences = statements.flatMap(({ statement, reason }, index) => {
     if (reason === undefined) return statement;
     const earlier = statements.slice(0, index).findLast((other) => other.reason !== undefined);
     if (earlier?.reason === reason) return `${statement}, for the same reason`;
@@ -315,4 +322,5 @@ export function describeFacts(cluster: Cluster, run: Run, facts: readonly Fact[]
     // The first sentence is a headline.
     return index > 0 || fitsHeadline(sentence) ? sentence : [statement, `That is because ${reason}`];
   });
+  return distinct(sentences);
 }

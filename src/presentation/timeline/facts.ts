@@ -45,8 +45,10 @@ function waitFacts(cluster: Cluster, run: Run, { first, stop, episode }: Phase):
 /** Of a retry that fails again, only the attempt and its nodes are told, and what it does to other roles. */
 function eventFacts(cluster: Cluster, run: Run, event: TraceEvent): readonly Fact[] {
   const kind = factKindOf(run, event);
-  const refused = kind && runResult(cluster, run).refused.find(({ refusal }) => refusal === event);
-  if (refused) return [factOf('actionRefused', refused.action), factOf('refused', event)];
+  const mayRefuseAction = kind === 'refused' || kind === 'notPlaced';
+  const refused = mayRefuseAction && runResult(cluster, run).refused.find(({ refusal }) => refusal === event);
+  if (refused && refused.action.time_ms === event.time_ms)
+    return [factOf('actionRefused', refused.action), { ...factOf('refused', event), reason: 'action' }];
   if (!futileRetries(run).has(event.id)) return present(kind).map((own) => factOf(own, event));
   const role = roleOf(cluster, event.subject);
   if (kind === 'preempted') return [factOf(kind, event)];

@@ -4,9 +4,9 @@ import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { findGroup } from '../../model/guest-clusters';
 import { formatMemory } from '../../model/memory';
-import { historyOf } from '../../run/history';
 import { candidatesOf } from '../../run/placements';
 import { rejectionTexts } from '../../run/rejections';
+import { statusesAt } from '../../run/status/statuses';
 import { replicaSubject } from '../../run/subjects';
 import type { Candidate, Run, TraceEvent } from '../../run/trace';
 import type { Obstacle } from '../../simulation/questions/obstacles';
@@ -94,9 +94,9 @@ const manualReplica: Predicate = [
 
 function predicateOf(cluster: Cluster, run: Run, decision: TraceEvent, candidate: Candidate): Predicate {
   if (!isHeldByReplica(cluster, decision, candidate)) return rejectionTexts[candidate.rejected_by ?? 'ranked_lower'];
-  const state = historyOf(run).at(decision.id);
+  const statuses = statusesAt(cluster, run, decision.id);
   const isOutdated = findGroup(cluster, decision.subject.name.toLowerCase())?.resources.some(
-    ({ name }) => state.get('replica', replicaSubject(name, candidate.node).name, 'state') === 'outdated',
+    ({ name }) => statuses.of(replicaSubject(name, candidate.node))?.state === 'outdated',
   );
   return isOutdated ? outdatedReplica : manualReplica;
 }

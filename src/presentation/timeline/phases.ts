@@ -9,7 +9,15 @@ import { countWhile } from '../../run/columns';
 import type { Run, TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import { factKindOf, isOwnerChange, isPlanned, phaseOfFact, triggerOf, waitEndedBy } from './event-facts';
+import {
+  factKindOf,
+  isOwnerChange,
+  isPlanned,
+  phaseOfFact,
+  triggerOf,
+  waitEndedBy,
+  type WaitKind,
+} from './event-facts';
 import { outageEdges } from './outage-facts';
 import { futileRetries } from './retries';
 
@@ -62,8 +70,6 @@ interface Draft {
   stop: number;
   /** The time of its latest fact. */
   time_ms: number;
-  /** Who has moved the latest role, and why. Moves for different reasons are different phases. */
-  mover: string | undefined;
 }
 
 /** A shorter wait is not a phase of its own. */
@@ -88,7 +94,10 @@ class EpisodeDivider {
   /** The latest decision about each role. */
   readonly #decisions = new Map<string, TraceEvent>();
 
+  /** The reasons for which roles have moved so far. Each new one begins a phase. */
+  readonly #moveReasons = new Set<string>();
   #lastArrival = 0;
+  #lastWait: WaitKind | undefined;
 
   constructor(run: Run, episode: Range) {
     this.#run = run;
@@ -104,24 +113,28 @@ class EpisodeDivider {
       if (event.kind === 'placement') this.#decisions.set(event.subject.name, event);
       const kind = event.id <= lastAction ? 'action' : this.#kindOf(event);
       if (kind === undefined) continue;
-      const mover = this.#moverOf(event);
-      if (!current) current = this.#continued(kind, event, mover) ?? this.#begin(kind, first);
+      const moveReason = this.#moveReasonOf(event);
+      if (!current) current = this.#continued(kind, event, moveReason) ?? this.#begin(kind, first);
       else if (followsAtOnce[kind]?.includes(current.kind) && event.id > current.first) {
         current.stop = event.id - 1;
         current = this.#begin(kind, event.id);
       } else if (current.kind === 'changes' && kind !== 'detected') current.kind = kind;
       current.stop = start + instant.length - 1;
       current.time_ms = event.time_ms;
-      current.mover = mover ?? current.mover;
+      if (moveReason !== undefined) this.#moveReasons.add(moveReason);
       if (isOwnerChange(event)) this.#lastArrival = event.id;
     }
   }
 
   #begin(kind: PhaseKind, from: number): Draft {
     const first = this.drafts.length === 0 ? this.#episode.first : from;
-    const draft = { kind, first, stop: first - 1, time_ms: 0, mover: undefined };
+    const draft = { kind, first, stop: first - 1, time_ms: 0 };
     this.drafts.push(draft);
     return draft;
+  }
+
+  #latestBeforeOutcome(): Draft | undefined {
+    return this.drafts.findLast(({ kind }) => kind !== 'outcome');
   }
 
   /** A wait takes the event that ends it, so the phase after it needs another one. */
@@ -129,10 +142,13 @@ class EpisodeDivider {
     const run = this.#run;
     const [end] = instant;
     const current = this.drafts.at(-1);
-    if (!current || instant.length < 2 || waitEndedBy(run, end) === undefined) return false;
+    const wait = waitEndedBy(run, end);
+    if (!current || instant.length < 2 || wait === undefined) return false;
     const isShort = end.time_ms - (run.events[end.id - 2]?.time_ms ?? 0) < minWait_ms;
-    const isNextRetry = current.kind === 'retries' && waitEndedBy(run, end) === 'retryPeriod';
-    if (isShort || isNextRetry || futileRetries(run).has(end.id)) return false;
+    const isRetry = futileRetries(run).has(end.id) || (current.kind === 'retries' && wait === 'retryPeriod');
+    const isSameWait = wait === this.#lastWait && this.#latestBeforeOutcome()?.kind === 'waits';
+    if (isShort || isRetry || isSameWait) return false;
+    this.#lastWait = wait;
     this.#begin('waits', end.id);
     return true;
   }
@@ -153,7 +169,7 @@ class EpisodeDivider {
     return subject.kind === 'group' ? this.#decisions.get(subject.name) : undefined;
   }
 
-  #moverOf(event: TraceEvent): string | undefined {
+  #moveReasonOf(event: TraceEvent): string | undefined {
     const { subject } = event;
     const level = subject.cluster === undefined ? 'host' : 'guest';
     if (event.kind === 'resource' && event.to === 'failed') return `${level} resource failure`;
@@ -164,18 +180,19 @@ class EpisodeDivider {
   }
 
   /** Returns the phase that the first fact of an instant continues. Moves continue although some roles are back. */
-  #continued(kind: PhaseKind, event: TraceEvent, mover: string | undefined): Draft | undefined {
+  #continued(kind: PhaseKind, event: TraceEvent, moveReason: string | undefined): Draft | undefined {
     const current = this.drafts.at(-1);
     const isSoon = (draft: Draft): boolean => event.time_ms - draft.time_ms < maxPause_ms;
     if (kind === 'outcome' || kind === 'retries' || kind === 'rebalances')
       return current?.kind === kind ? current : undefined;
     if (current?.kind === kind && (kind === 'detected' || (kind !== 'moves' && isSoon(current)))) return current;
     if (kind === 'action' || kind === 'stops' || event.code === 'removed') return undefined;
-    const moves = current?.kind === 'outcome' ? this.drafts.at(-2) : current;
+    const moves = this.#latestBeforeOutcome();
     if (moves?.kind !== 'moves') return undefined;
-    if (mover !== undefined && moves.mover !== undefined && mover !== moves.mover) return undefined;
-    // Roles that move for the same reason are one phase from the first arrival on, however long they take.
-    const isFurtherMove = mover !== undefined && mover === moves.mover && this.#lastArrival >= moves.first;
+    const hasArrival = this.#lastArrival >= moves.first;
+    if (moveReason !== undefined && !this.#moveReasons.has(moveReason) && hasArrival) return undefined;
+    // Further moves belong to the phase from the first arrival on, however long they take.
+    const isFurtherMove = moveReason !== undefined && hasArrival;
     if (!isSoon(moves) && !isFurtherMove) return undefined;
     if (moves !== current) this.drafts.pop();
     return moves;

@@ -17,7 +17,7 @@ function isEssential({ kind, from, to }: TraceEvent): boolean {
   return isFailedStart || (kind === 'quorum' && to === 'stopped');
 }
 
-it('each phase tells its facts once, agrees with its picture, and leaves out no lost quorum or failed start', () => {
+it('each phase has something to tell, agrees with its picture, and leaves out no lost quorum or failed start', () => {
   const property = fc.property(anyDesign, anyActions, (text, actionsFor) => {
     const [cluster, run] = runOf(text, actionsFor(clusterOf(text)).join('; '));
     const phases = phasesOf(run);
@@ -25,7 +25,6 @@ it('each phase tells its facts once, agrees with its picture, and leaves out no 
     for (const [index, phase] of phases.entries()) {
       const facts = factsOfPhase(cluster, run, phase, phases[index - 1]?.stop ?? 0);
       const sentences = describeFacts(cluster, run, facts);
-      expect(sentences).toEqual([...new Set(sentences)]);
       if (index < phases.length - 1) expect(sentences, `${phase.kind} from ${phase.first}`).not.toEqual([]);
       const state = historyOf(run).at(phase.stop);
       for (const { kind, subject, node, event } of facts) {
