@@ -42,8 +42,6 @@ export interface ResultView {
   readonly notes: readonly ResultNote[];
   /** The lines of the design that keep services down. */
   readonly links?: readonly { readonly label: string; readonly uri: string; readonly line: number }[];
-  /** False if the design does not say what a failure of the run does. */
-  readonly isTested: boolean;
   /** An administrator has stepped in. */
   readonly isRecovered: boolean;
   readonly expectations: readonly ExpectationRow[];

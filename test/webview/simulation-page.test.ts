@@ -188,6 +188,17 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
     expect(await lastOf(page, 'command')).toMatchObject({ command: 'saveRunbook' });
   });
 
+  it('offers a marked remedy for an amber run without an outage', async () => {
+    const withoutWitness = `cluster C { version = "2022" }
+node A { memory = 64GB }
+node B { memory = 64GB }
+group Mail { owner = A  generic_service Store }`;
+    const page = await open(withoutWitness, { faults: ['0s fail node B'] });
+    while (await next(page));
+    await page.locator('.remedies.best [aria-label=Success]').waitFor();
+    expect(await textsOf(page, '.remedies.best b')).toEqual(['Use a file share witness on another server']);
+  });
+
   it('lists the only event of a run', async () => {
     const page = await open(rightCables, { faults: ['0s disconnect node H3 from storage Array'] });
     await button(page, 'Show the Event').click();

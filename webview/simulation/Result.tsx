@@ -52,8 +52,9 @@ function staysDown({ view }: RunState): boolean {
   return view?.phases.at(-1)?.state === 'failed';
 }
 
-function hasAnyOutage(run: RunState): boolean {
-  return staysDown(run) || run.view?.rows.some(({ outage }) => !['', 'none', 'not tested'].includes(outage)) === true;
+function mayHaveRemedies(run: RunState): boolean {
+  if (staysDown(run) || run.view?.phases.at(-1)?.state === 'warning') return true;
+  return run.view?.rows.some(({ outage }) => !['', 'none', 'not tested'].includes(outage)) === true;
 }
 
 function BestRemedy({ run, send }: RunProps): VNode | null {
@@ -83,7 +84,7 @@ function OtherRemedies({ run, send }: RunProps): VNode | null {
   if (others.length === 0) return null;
   return (
     <section class="remedies">
-      <h2>{staysDown(run) ? 'What else would help' : 'What else would shorten it'}</h2>
+      <h2>What else would help</h2>
       <Changes remedies={remedies} shown={others} send={send} />
     </section>
   );
@@ -105,7 +106,7 @@ export function ResultSummary({ run, send }: RunProps): VNode {
           <LinkButton onClick={() => send({ type: 'place', uri, line })}>{`Go to ${label}`}</LinkButton>
         </p>
       ))}
-      {hasAnyOutage(run) && <BestRemedy run={run} send={send} />}
+      {mayHaveRemedies(run) && <BestRemedy run={run} send={send} />}
     </div>
   );
 }
@@ -118,15 +119,11 @@ interface ResultProps extends RunProps {
 export function Result({ run, send, more }: ResultProps): VNode {
   const { currentStep, result, remedies, recovery } = run;
   const isDown = staysDown(run);
-  const hasOutages = hasAnyOutage(run);
+  const needsRemedies = mayHaveRemedies(run);
   useEffect(() => {
     if (!result) send({ type: 'result' });
-    if (hasOutages && !remedies) send({ type: 'remedies' });
-  }, [currentStep.run, hasOutages, isDown]);
-  const isOnlyUntested = !hasOutages && result?.isTested === false;
-  useEffect(() => {
-    if (isOnlyUntested && !remedies) send({ type: 'remedies' });
-  }, [currentStep.run, isOnlyUntested]);
+    if (needsRemedies && !remedies) send({ type: 'remedies' });
+  }, [currentStep.run, needsRemedies, isDown]);
   const mayHaveSteps = isDown || result?.isRecovered === true;
   useEffect(() => {
     if (mayHaveSteps && recovery === undefined) send({ type: 'recovery' });
@@ -161,7 +158,7 @@ export function Result({ run, send, more }: ResultProps): VNode {
           </Disclosure>
         </section>
       )}
-      {hasOutages && <OtherRemedies run={run} send={send} />}
+      {needsRemedies && <OtherRemedies run={run} send={send} />}
       <div class="actions">
         <Button primary={!recovery?.plan} onClick={() => send({ type: 'report' })}>
           Save Report…

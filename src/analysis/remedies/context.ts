@@ -18,6 +18,8 @@ import type { Remedy } from './remedy';
 export interface FailedRun {
   readonly run: Run;
   readonly outcome: Outcome;
+  /** The subjects of refused actions and failed moves, which need not have an outage. */
+  readonly unmoved?: readonly Subject[];
 }
 
 export interface Failures {
@@ -76,13 +78,16 @@ function failedPlacements({ events }: Run): ReadonlyMap<string, readonly Candida
   return new Map(placements.filter(([, candidates]) => candidates.every(({ chosen }) => !chosen)));
 }
 
-/** Returns the groups that stay down or fail an expectation. If there are none, those with outages, the longest first. */
-function affectedGroupsOf(cluster: Cluster, { run, outcome }: FailedRun): readonly AffectedGroup[] {
+/**
+ * Returns the groups that stay down or fail an expectation. If there are none, it returns those that could not move, and
+ * those with outages, the longest first.
+ */
+function affectedGroupsOf(cluster: Cluster, { run, outcome, unmoved = [] }: FailedRun): readonly AffectedGroup[] {
   const groupsOf = (subjects: readonly Subject[]): readonly Group[] =>
     distinct(subjects.flatMap(({ kind, name }) => present(groupAt(cluster, kind, name))));
   const failed = groupsOf([...outcome.down, ...outcome.unprotected, ...subjectsOfFailedExpectations(cluster, run)]);
   const interrupted = outcome.interrupted.toSorted((left, right) => right.outage_ms - left.outage_ms);
-  const groups = failed.length > 0 ? failed : groupsOf(interrupted.map(({ service }) => service));
+  const groups = failed.length > 0 ? failed : groupsOf([...unmoved, ...interrupted.map(({ service }) => service)]);
   const placements = failedPlacements(run);
   return groups.map((group) => ({ group, run, candidates: placements.get(group.name) ?? [] }));
 }

@@ -9,6 +9,7 @@ export type ProblemKind =
   | 'recovery_steps'
   | 'refused_actions'
   | 'failed_moves'
+  | 'lucky_vote'
   | 'missed_targets'
   | 'unknown_targets'
   | 'unrecoverable'

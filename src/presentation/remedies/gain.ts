@@ -1,6 +1,6 @@
 /** Says what a remedy improves, for an answer whose headline does not show it. */
 import type { ProblemChange, ProblemKind } from '../../analysis/remedies/problems';
-import { formatDuration } from '../../model/duration';
+import { formatRounded } from '../../model/duration';
 import { formatNumber } from '../../util/text';
 
 type Wording = (change: ProblemChange) => string;
@@ -18,10 +18,12 @@ const wordings: Readonly<Record<ProblemKind, Wording>> = {
   recovery_steps: () => 'No administrator has to step in.',
   refused_actions: fewer('refused actions'),
   failed_moves: fewer('failed moves'),
+  lucky_vote: () => 'It no longer matters which node loses its vote.',
   missed_targets: fewer('missed targets'),
   unknown_targets: fewer('targets that cannot be judged'),
   unrecoverable: fewer('cases without a recovery'),
-  outage_seconds: ({ before, after }) => `The outage is ${formatDuration((before - after) * 1000)} shorter.`,
+  outage_seconds: ({ before, after }) =>
+    `The longest outage falls from ${formatRounded(before * 1000)} to ${formatRounded(after * 1000)}.`,
   losses: fewer('cases in which a role stays down'),
   losses_beyond_memory: ({ after }) => `${after === 0 ? 'The' : 'Some'} roles that stay down only lack memory.`,
   impossible_plan: () => 'The plan is possible.',

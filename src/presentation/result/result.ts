@@ -13,6 +13,7 @@ import type { Run, TraceEvent } from '../../run/trace';
 import { paragraph } from '../../util/text';
 import { downtimeView } from '../downtime/view';
 import { linksToSettings, type LineOf } from '../links';
+import { remediesTable } from '../remedies/table';
 import {
   recoveryParts,
   reportSection,
@@ -67,7 +68,6 @@ export function resultView(
       ...shownAssumptions(cluster, run).map(({ text }) => ({ mark: 'amber' as const, text })),
     ],
     links: linksToSettings(lineOf, cluster, settingsOfResult(runResult(cluster, run))),
-    isTested: runResult(cluster, run).outcome.untested === undefined,
     isRecovered: runResult(cluster, run).recoverySteps.length > 0,
     expectations: expectationsAt(cluster, run, run.events.length, where),
     wait: rejectedNodes(cluster, run, runResult(cluster, run)),
@@ -127,11 +127,7 @@ function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyView[])
       numbers: [2],
       rows: wait?.candidates.map(({ node, rule, free }) => [node, rule, free ?? '–']) ?? [],
     }),
-    ...section('What would help', {
-      head: ['Change', 'Then'],
-      numbers: [],
-      rows: remedies.filter(({ isFact }) => !isFact).map(({ title, then, remark }) => [title, paragraph(then, remark)]),
-    }),
+    ...section('What would help', remediesTable(remedies)),
     ...(assumed.length > 0 ? [{ title: 'Assumptions', lead: '', tables: [], list: assumed }] : []),
   ];
 }

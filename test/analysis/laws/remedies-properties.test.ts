@@ -31,12 +31,18 @@ const serviceNames = (text: string): string[] => servicesOf(clusterOf(text)).map
 
 const failFirstNode = (text: string): string => `0s fail node "${clusterOf(text).nodes.all[0]?.name ?? ''}"`;
 
+function shortGap(text: string): readonly string[] {
+  const node = `node "${clusterOf(text).nodes.all[0]?.name ?? ''}"`;
+  return ['--at', `0s isolate ${node}`, '--at', `30s rejoin ${node}`];
+}
+
 const designs = fc.oneof(anyDesign, anyDesignWithMistakes);
 
 it.each<readonly [string, (text: string) => readonly string[], fc.Arbitrary<string>, number]>([
   ['verify', () => [], designs, 16],
   ['maintenance', () => [], designs, 8],
   ['simulate', (text) => ['--at', failFirstNode(text)], designs, 12],
+  ['simulate', shortGap, designs, 8],
   ['targets', () => [], anyDesignWithTargets.map(([text]) => text), 3],
 ])('%s gives the headline that its remedy promises', async (command, optionsOf, texts, runs) => {
   let applied = 0;

@@ -87,3 +87,43 @@ it.each<readonly [string, Parts, readonly string[]]>([
 ])('the settings for %s', (_, parts, titles) => {
   expect(titlesOf(parts)).toEqual(titles);
 });
+
+describe('the best remedy of an amber run', () => {
+  const machine = (values = ''): string => `group V { owner = A  ${values}  virtual_machine V { memory = 1GB } }`;
+  const withRto = (rto: string): string => `tier Gold { rto = ${rto} }\n${machine('tier = Gold')}`;
+  const onlyOnA = 'group Web { owner = A  generic_service Site { possible_owners = [A] } }';
+  const unlike = 'node A { processor_generation = "New" }\nnode B { processor_generation = "Old" }';
+  const shorten = 'Shorten the resiliency period from 4 min to 10 s';
+  const crash = 'at 0s fail node A';
+
+  // prettier-ignore
+  it.each([
+    ['an exceeded RTO', design({ more: withRto('3m'), steps: crash }), shorten, 'green'],
+    ['an RTO that a small saving meets', design({ cluster: 'resiliency_default_period = 30s', more: withRto('2m'), steps: crash }), shorten.replace('4 min', '30 s'), 'green'],
+    ['an RTO that stays exceeded', design({ more: withRto('10s'), steps: `${crash}; at 1h repair node A; at 2h fail node B` }), shorten, 'amber'],
+    ['an ignored value', design({ more: machine('failback_window_start = 1  failback_window_end = 2'), steps: crash }), shorten, 'amber'],
+    ['a refused move', design({ more: onlyOnA, steps: 'at 0s move group Web to B' }), 'Allow B to own Web', 'green'],
+    ['a failed move', design({ nodes: unlike, more: machine(), steps: 'at 0s move group V to B quick' }), 'Set processor_compatibility for V', 'green'],
+    ['a lucky vote', design({ nodes: 'node A\nnode B', steps: 'at 0s fail node B' }).replace(/quorum {.*?}/, ''), 'Use a file share witness on another server', 'green'],
+  ])('%s', (_, text, title, mark) => {
+    expect(remediesOfScenario(text)[0]).toMatchObject({ title, mark });
+  });
+});
+
+it.each([
+  ['V', undefined],
+  ['V or W', 'The longest outage falls from 5 min 41 s to 2 min 26 s.'],
+])('says what improves only if the headline stays the same: an application that needs %s', (needs, gain) => {
+  const more = `group V { owner = A  virtual_machine V { memory = 1GB } }
+group W { owner = B  virtual_machine W { memory = 1GB } }
+application Shop { needs = ${needs} }`;
+  expect(remediesOfScenario(design({ more, steps: 'at 0s fail node A' }))).toMatchObject([{ gain }]);
+});
+
+it('lets clients follow a role to another subnet sooner', () => {
+  const role = `ip_address Near { address = "10.0.0.9" }  ip_address Far { address = "10.0.1.9" }
+network_name Post { depends_on = Near or Far  reconnect_time = 20m }`;
+  expect(titlesOf({ nodes: twoSites, role, steps: 'at 0s fail node A' })).toEqual([
+    'Shorten the HostRecordTTL of Post to 5 min',
+  ]);
+});

@@ -3,9 +3,10 @@ import type { Cluster } from '../../../model/cluster';
 import { problemsOfInput } from '../../../run/input';
 import type { Run } from '../../../run/trace';
 import { simulate } from '../../../simulation/simulate';
+import { present } from '../../../util/arrays';
 import { possibleFaults } from '../../failures/faults';
-import { applicationsKeptRunning } from '../../result/applications';
 import { type Affected, runResult, type RunResult } from '../../result/result';
+import { exceededRtos } from '../../result/rto';
 import { changedProblems, type Problems } from '../problems';
 import type { RemedyTrial } from '../search';
 
@@ -27,12 +28,10 @@ function applicationsDown({ applications }: RunResult): readonly Affected[] {
   return applications.filter(({ outage_ms }) => outage_ms === Infinity);
 }
 
-/** The headline is about the applications, if the run concerns any. */
-function headlineOutageSeconds(simulated: SimulatedRun): number {
-  const { applications, affected } = resultOf(simulated);
-  const isAboutApplications =
-    applications.length > 0 || applicationsKeptRunning(simulated.cluster, simulated.run).length > 0;
-  const [longest] = isAboutApplications ? applications : affected;
+/** The longest outage of an application if one is interrupted `today`, and else that of anything. */
+function outageSeconds(today: SimulatedRun, changed: SimulatedRun): number {
+  const { applications, affected } = resultOf(changed);
+  const [longest] = resultOf(today).applications.length > 0 ? applications : affected;
   return Math.round((longest?.outage_ms ?? 0) / 1000);
 }
 
@@ -53,6 +52,9 @@ function warningsIn(simulated: SimulatedRun): Problems {
     ['data_loss', result.outcome.dataAtRisk.length],
     ['recovery_steps', Number(result.recoverySteps.length > 0)],
     ['refused_actions', result.refused.length],
+    ['failed_moves', result.failedMoves.length],
+    ['lucky_vote', Number(result.worseVote !== undefined)],
+    ['missed_targets', exceededRtos(simulated.run, simulated.cluster).length],
   ];
 }
 
@@ -62,7 +64,7 @@ export function isOnlySlow(simulated: SimulatedRun): boolean {
 }
 
 export function mayHaveRemedies(simulated: SimulatedRun): boolean {
-  return !isOnlySlow(simulated) || headlineOutageSeconds(simulated) > 0;
+  return !isOnlySlow(simulated) || outageSeconds(simulated, simulated) > 0;
 }
 
 function failedRunTrial(today: SimulatedRun): RemedyTrial<SimulatedRun> {
@@ -80,13 +82,20 @@ function failedRunTrial(today: SimulatedRun): RemedyTrial<SimulatedRun> {
     },
     failuresOf: (cluster, simulated) => {
       const { run } = simulated;
-      const { outcome } = resultOf(simulated);
+      const { outcome, refused, failedMoves, worseVote } = resultOf(simulated);
       // The outcome of a run has the nodes of a failed site, but not the site.
       const sites = possibleFaults(cluster, ['site']).filter(({ name }) =>
         run.events.some(({ action, subject }) => action?.phrase.form === 'fail site' && subject.name === name),
       );
+      const unmoved = [
+        ...refused.map(({ refusal }) => refusal.subject),
+        ...failedMoves.map(({ start }) => start.subject),
+      ];
       return {
-        runs: [{ run, outcome: { ...outcome, faults: [...sites, ...outcome.faults] } }],
+        runs: [
+          { run, outcome: { ...outcome, faults: [...sites, ...outcome.faults] }, unmoved },
+          ...present(worseVote?.outcome).map((worse) => ({ run: worse.run, outcome: worse })),
+        ],
         isOnlySlow: isOnlySlow(today),
       };
     },
@@ -109,13 +118,15 @@ function failedRunTrial(today: SimulatedRun): RemedyTrial<SimulatedRun> {
 const minSaving = 0.25;
 
 function isWorthwhile(before: SimulatedRun, after: SimulatedRun): boolean {
-  if (resultOf(before).mark === 'green' && resultOf(after).mark !== 'green') return false;
+  const { concerns, applications } = resultOf(before);
+  if (resultOf(after).concerns.some((concern) => !concerns.includes(concern))) return false;
   const warnings = changedProblems(warningsIn(before), warningsIn(after));
   if (warnings.length > 0) return warnings.every((count) => count.after < count.before);
-  return headlineOutageSeconds(after) <= (1 - minSaving) * headlineOutageSeconds(before);
+  if (resultOf(after).applications.length > applications.length) return false;
+  return outageSeconds(before, after) <= (1 - minSaving) * outageSeconds(before, before);
 }
 
-/** If a run passes, a remedy must remove a warning, or shorten the outage in its headline. */
+/** If a run passes, a remedy must remove a warning, or shorten its longest outage. */
 export function runTrial(today: SimulatedRun): RemedyTrial<SimulatedRun> {
   const trial = failedRunTrial(today);
   if (!passes(today)) return trial;
@@ -126,7 +137,7 @@ export function runTrial(today: SimulatedRun): RemedyTrial<SimulatedRun> {
     problemsOf: (simulated) => [
       ...failuresIn(simulated),
       ...warningsIn(simulated),
-      ['outage_seconds', headlineOutageSeconds(simulated)],
+      ['outage_seconds', outageSeconds(today, simulated)],
     ],
   };
 }
