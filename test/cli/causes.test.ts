@@ -200,7 +200,11 @@ describe('the cause of a red answer', () => {
     ['verify', 'memory', 'because no node has enough free memory (Mail needs 24.1 GB, and at most 14 GB is free).'],
     ['verify', 'controller', 'because no domain controller is available (cause).'],
     ['verify', 'enforcedClass', 'because the enforced anti-affinity class Front (cause) keeps it off N2.'],
-    ['verify', 'pausedAndMemory', `because N2 is paused (cause)${fullNode}.`],
+    [
+      'verify',
+      'pausedAndMemory',
+      `because N2 is paused (cause)${fullNode} (Mail needs 24.1 GB, and at most 14 GB is free).`,
+    ],
     ['verify', 'noWitness', 'lost quorum: it has no witness (cause).'],
     ['verify', 'witnessSite', 'lost quorum: its witness (cause) is in the lost site East.'],
     ['verify', 'storageSite', 'disk Data is unavailable: Array is in the lost site East (cause).'],
