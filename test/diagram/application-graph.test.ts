@@ -1,10 +1,13 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toSvgText } from '../../src/diagram/paint/tree';
+import { applicationCard } from '../../src/diagram/views/dependencies/applications';
+import { viewInputOf } from '../../src/diagram/views/input';
 import { crossingsIn } from '../presentation/impact/graphs';
 import { clusterOf } from '../support/design';
 import { readFixture } from '../support/fixtures';
 import { clusterWith } from './designs';
-import { contentOf, diagramAfter, diagramOf } from './draw';
+import { contentOf, diagramAfter, diagramOf, sourceOf } from './draw';
 import { arrowsIn } from './drawn-needs';
 import { fitProblems } from './fit';
 import { shop } from './shop';
@@ -40,17 +43,32 @@ describe('the graph of applications', () => {
 
   it('has twelve with long names in the same way', () => expectOneGraph(twelveApplications, 11));
 
-  it.each([
-    [{}, '1 VM'],
-    [{ unfolded: ['merged:application:Warehouse Management/0'] }, 'PRD-WMSAPP-01'],
-    [{ search: 'wmsapp' }, 'PRD-WMSAPP-01'],
-    [{ isImage: true }, 'PRD-WMSAPP-01'],
-    [{ width: 1100 }, 'PRD-WMSAPP-01'],
-  ])('that is wide shows with %j the row “%s”', async (options, name) => {
-    const diagram = await diagramOf(twelveApplications, { view, ...options });
-    expect([contentOf(diagram, 'application:Warehouse Management')[0], ...fitProblems(diagram)]).toEqual([
-      `${name}: online`,
-    ]);
+  it.each([400, 460, 540, 700, 1100])('has each whole name of a member, and each tier, in %i px', async (width) => {
+    const text = `tier Platinum { rto = 5m }\n${twelveApplications.replaceAll('{ needs', '{ tier = Platinum  needs')}`;
+    const diagram = await diagramOf(text, { view, width });
+    const lines = toSvgText(diagram.drawing).split(/<[^>]*>/);
+    const missing = clusterOf(text).virtualMachines.all.filter(({ name }) => !lines.includes(name));
+    expect([diagram.width, missing, fitProblems(diagram)]).toEqual([width, [], []]);
+    expect(lines.filter((line) => line === 'Platinum')).toHaveLength(12);
+  });
+
+  it('has every line and fits the panel, whatever the applications need, cycles included', async () => {
+    const anyNeeds = fc.array(fc.uniqueArray(fc.nat({ max: 11 }), { maxLength: 2 }), { minLength: 12, maxLength: 12 });
+    await fc.assert(
+      fc.asyncProperty(anyNeeds, fc.boolean(), async (drawn, hasCycles) => {
+        const needs = drawn.map((all, user) => all.filter((other) => other < user || (hasCycles && other > user)));
+        const applications = needs.map(
+          (own, user) =>
+            `application Shop${user} { needs = VM${user + 1}${own.map((other) => ` and Shop${other}`).join('')} }`,
+        );
+        const text = [clusterWith({ nodes: 2, machines: 12, volumes: 1 }), ...applications].join('\n');
+        const diagram = await diagramOf(text, { view });
+        const arrows = arrowsIn(diagram).map(([from, to]) => `${from.name} ${to.name}`);
+        const expected = needs.flatMap((own, user) => own.map((other) => `Shop${user} Shop${other}`));
+        expect([diagram.width, arrows.sort(), fitProblems(diagram)]).toEqual([540, expected.sort(), []]);
+      }),
+      { numRuns: 15 },
+    );
   });
 
   it.each([
@@ -83,5 +101,16 @@ application Till { needs = Shop }`;
   ])('is followed with %j by the volumes: %s', async (options, areDrawn) => {
     const { shapes } = await diagramOf(shop, { view, ...options });
     expect(shapes.some(({ id }) => id === 'disk:CSV1')).toBe(areDrawn);
+  });
+});
+
+describe('the card of an application, which the side bar repeats', () => {
+  it.each([
+    ['Active Directory Logon', '2 VMs'],
+    ['Warehouse Management', '1 VM'],
+  ])('counts for %s its own %s', (name, detail) => {
+    const input = viewInputOf(sourceOf(twelveApplications), { view, width: 540 });
+    const cards = input.cluster.applications.all.map((application) => applicationCard(application, input));
+    expect(cards.find((card) => card.name === name)?.detail).toBe(detail);
   });
 });

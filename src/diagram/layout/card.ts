@@ -10,7 +10,7 @@ import type { Effect } from '../preview';
 /**
  * - `frame` (filled) and `outline` hold other cards; `bar` is a network.
  * - `row` and the gray `heading` are parts of a box, which draws their border.
- * - `application` has a gray heading, and a `member` is one of its rows; `application-name` has no icon.
+ * - `application` has a gray heading, and a `member` is one of its rows.
  * - `ghost` is the place that something has left; `moved` is its new place.
  * - `adapter` is a small card at the edge of a node; `adapter-name` is the same without an icon.
  * - `pill` marks the owner of a disk; `gate` is AND or OR; `plain` and the gray `note` have no box; `link` is text that can be clicked.
@@ -22,7 +22,6 @@ export type CardStyle =
   | 'row'
   | 'heading'
   | 'application'
-  | 'application-name'
   | 'member'
   | 'frame'
   | 'outline'
@@ -119,7 +118,6 @@ const metrics: Readonly<Record<CardStyle, readonly [left: number, right: number,
   row: [29, 23, 26],
   heading: [29, 23, 26],
   application: [29, 23, 26],
-  'application-name': [8, 23, 26],
   member: [26, 21, 21],
   moved: [29, 23, 26],
   ghost: [29, 6, 26],
@@ -247,7 +245,8 @@ function layOutTitle(card: Card, width: number, reserved: number): CardText {
     ...wrapText(name, available, style).map((text) => ({ ...style, text, isDetail: false, detail: behind })),
     ...(isBelow ? wrapText(detail, available, detailStyle) : []).map((text) => ({
       ...detailStyle,
-      text,
+      // The end of a line separates two details already.
+      text: text.replace(/ · $/, ' '),
       isDetail: true,
     })),
   ];

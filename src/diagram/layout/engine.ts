@@ -12,6 +12,8 @@ export interface LayoutGraph {
   readonly hasSourcesFirst: boolean;
   readonly boxes: readonly (readonly [width: number, height: number])[];
   readonly arrows: readonly (readonly [from: number, to: number])[];
+  /** The boxes of each layer, from the top. Without it, the engine chooses the layers. */
+  readonly layers?: readonly (readonly number[])[] | undefined;
 }
 
 export interface GraphLayout {
@@ -49,6 +51,7 @@ export function cachedLayout(engine: LayoutEngine): LayoutEngine {
 }
 
 export const layerGap = 22;
+export const boxGap = 8;
 
 /** Each layer keeps the order of the file where that adds no crossings, so that a new box moves few others. */
 const layoutOptions = {
@@ -58,7 +61,7 @@ const layoutOptions = {
   'elk.separateConnectedComponents': 'false',
   'elk.layered.considerModelOrder.strategy': 'NODES_AND_EDGES',
   'elk.layered.nodePlacement.bk.fixedAlignment': 'BALANCED',
-  'elk.spacing.nodeNode': '8',
+  'elk.spacing.nodeNode': String(boxGap),
   'elk.spacing.edgeNode': '9',
   'elk.spacing.nodeSelfLoop': '14',
   'elk.layered.spacing.nodeNodeBetweenLayers': String(layerGap),
@@ -72,7 +75,7 @@ const sides = { DOWN: ['SOUTH', 'NORTH'], RIGHT: ['EAST', 'WEST'] } as const;
  * The arrows of a box leave it together. Arrows only arrive together if their boxes have the same targets: any other
  * shared line would suggest an arrow that does not exist.
  */
-function toElk({ direction, isCompact, hasSourcesFirst, boxes, arrows }: LayoutGraph): ElkNode {
+function toElk({ direction, isCompact, hasSourcesFirst, boxes, arrows, layers }: LayoutGraph): ElkNode {
   const [exit, entry] = sides[direction];
   const ports = boxes.map(() => new Map<string, ElkPort>());
   const portOf = (box: number, side: string, name = ''): string => {
@@ -86,10 +89,13 @@ function toElk({ direction, isCompact, hasSourcesFirst, boxes, arrows }: LayoutG
     sources: [portOf(from, exit)],
     targets: [portOf(to, entry, targets[from]?.join())],
   }));
+  // The interactive strategy reads the layers from the positions of the boxes.
+  const layerHeight = Math.max(...boxes.map(([, height]) => height)) + layerGap;
   const children = boxes.map(([width, height], index) => ({
     id: `box${index}`,
     width,
     height,
+    ...(layers && { x: 0, y: layerHeight * layers.findIndex((layer) => layer.includes(index)) }),
     ports: [...(ports[index]?.values() ?? [])],
     layoutOptions: {
       'elk.portConstraints': 'FIXED_SIDE',
@@ -100,6 +106,8 @@ function toElk({ direction, isCompact, hasSourcesFirst, boxes, arrows }: LayoutG
   }));
   const own = {
     'elk.direction': direction,
+    'elk.layered.cycleBreaking.strategy': layers ? 'INTERACTIVE' : 'GREEDY',
+    'elk.layered.layering.strategy': layers ? 'INTERACTIVE' : 'NETWORK_SIMPLEX',
     'elk.layered.nodePlacement.strategy': isCompact ? 'SIMPLE' : 'BRANDES_KOEPF',
   };
   return { id: 'graph', layoutOptions: { ...layoutOptions, ...own }, children, edges };

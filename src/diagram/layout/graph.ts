@@ -1,4 +1,4 @@
-/** Lays out a graph of boxes for a width. A layer never wraps, because siblings would then look like a chain. */
+/** Lays out a graph of boxes for a width. */
 
 import { cardBlock, type LayoutBlock, type Line } from './blocks';
 import { naturalWidth, type Card } from './card';
@@ -12,14 +12,14 @@ export interface GraphArrow extends Pick<Line, 'style' | 'emphasis'> {
   readonly to: number;
 }
 
-export interface BoxGraph extends Pick<LayoutGraph, 'hasSourcesFirst'> {
+export interface BoxGraph extends Pick<LayoutGraph, 'hasSourcesFirst' | 'layers'> {
   /** A plain card is a gate. A function lays out its own block, up to a width. */
   readonly nodes: readonly (CardBox | Card | ((maxWidth: number) => LayoutBlock))[];
   readonly arrows: readonly GraphArrow[];
 }
 
 /** Texts wrap in a box that would be wider than `maxBoxWidth` px. */
-export interface Arrangement {
+interface Arrangement {
   readonly direction: LayoutGraph['direction'];
   readonly maxBoxWidth: number;
   readonly isCompact?: boolean;
@@ -58,7 +58,7 @@ function trivialLayout({ boxes: [upper, lower, third], arrows }: LayoutGraph): G
 }
 
 export async function arrangeGraph(
-  { nodes, arrows, hasSourcesFirst }: BoxGraph,
+  { nodes, arrows, hasSourcesFirst, layers }: BoxGraph,
   { direction, maxBoxWidth, isCompact = false }: Arrangement,
   engine: LayoutEngine,
 ): Promise<LayoutBlock & GraphLayout> {
@@ -74,6 +74,7 @@ export async function arrangeGraph(
     direction,
     isCompact,
     hasSourcesFirst,
+    layers,
     boxes: blocks.map(({ width, height }) => [width, height]),
     arrows: arrows.map(({ from, to }) => [from, to]),
   };

@@ -2,6 +2,7 @@
 
 import { formatRounded } from '../../model/duration';
 import { formatSome } from '../../util/text';
+import { kindNames } from '../labels';
 import { label, stroke } from '../paint/marks';
 import { isHealthy, stateLook } from '../paint/states';
 import { textWidth } from '../paint/text';
@@ -9,7 +10,7 @@ import { panelInk } from '../paint/theme';
 import { element } from '../paint/tree';
 import { describeEffect, effectWords } from '../preview';
 import { flow, row, stack, type LayoutBlock } from './blocks';
-import { detailStyle, layOutText, nameWidth, type Card } from './card';
+import { detailStyle, layOutText, nameWidth, naturalWidth, wordWidth, type Card, type CardText } from './card';
 import { tagBlocks, widthStep, type TaggedCard } from './tagged-card';
 
 /** Rows under a heading such as "one of". */
@@ -22,9 +23,8 @@ export interface RowGroup {
 export type MemberRow = TaggedCard | RowGroup;
 
 const minWidth = 104;
-const minWidthWithIcon = 128;
 /** A word widens its card up to this width, and then wraps. */
-const maxWidthForWords = 200;
+const maxWidthForWords = 248;
 const inset = 2;
 const groupIndent = 8;
 const groupHeadingHeight = 15;
@@ -45,14 +45,9 @@ function widthOfRows(rows: readonly MemberRow[]): number {
   return rows.reduce((widest, member) => Math.max(widest, widthOfRow(member)), 0);
 }
 
-/** Returns the width at which a name only wraps after spaces and hyphens. */
-function leastWidthOf(card: Card): number {
-  return Math.max(...card.name.split(/ |(?<=[-_])/).map((name) => nameWidth({ ...card, name })));
-}
-
 function leastWidthOfRows(rows: readonly MemberRow[]): number {
   const widths = rows.map((member) =>
-    'rows' in member ? groupIndent + leastWidthOfRows(member.rows) : leastWidthOf({ ...member, style: 'member' }),
+    'rows' in member ? groupIndent + leastWidthOfRows(member.rows) : wordWidth({ ...member, style: 'member' }),
   );
   return widths.reduce((widest, width) => Math.max(widest, width), 0);
 }
@@ -103,20 +98,38 @@ function wordsOf({ effect, state }: Card): readonly string[] {
   return state === undefined || isHealthy(state) ? [] : [stateLook(state).word];
 }
 
-export function memberCardBlock(title: Card, rows: readonly MemberRow[], maxWidth: number): LayoutBlock {
-  const heading: Card = {
-    ...title,
-    style: maxWidth < minWidthWithIcon ? 'application-name' : 'application',
-    bold: true,
-  };
-  const widthWith = (words: string): number => nameWidth(heading) - spaceOfGlyph + textWidth(words, detailStyle);
-  const wanted = Math.max(minWidth, widthWith(effectWords.down), widthOfRows(rows) + 2 * inset);
-  const least = Math.min(maxWidthForWords, Math.max(leastWidthOf(heading), leastWidthOfRows(rows) + 2 * inset));
+function widthWithWords(heading: Card, words: string): number {
+  return nameWidth(heading) - spaceOfGlyph + textWidth(words, detailStyle);
+}
+
+/** Returns the width at which the tier, or the usual words for an outage, fit behind the name. */
+function widthOfHeading(heading: TaggedCard): number {
+  return Math.max(widthWithWords(heading, effectWords.down), naturalWidth({ ...heading, detail: heading.usualDetail }));
+}
+
+/** What has happened takes the place of the tier: behind the name or, in a narrow card, below it. */
+function layOutHeading(heading: TaggedCard, width: number): Pick<Card, 'stateText'> & { readonly text: CardText } {
+  const words = wordsOf(heading);
+  if (widthOfHeading(heading) <= width) {
+    return {
+      stateText: words.find((text) => widthWithWords(heading, text) <= width),
+      text: layOutText({ ...heading, detail: words.length > 0 ? undefined : heading.usualDetail }, width),
+    };
+  }
+  const withBelow = (detail: string): CardText => layOutText({ ...heading, detail, detailPlace: 'below' }, width);
+  const usual = withBelow(heading.usualDetail ?? kindNames.application);
+  const text = words.map(withBelow).find(({ height }) => height <= usual.height) ?? usual;
+  return { text: { ...text, height: usual.height } };
+}
+
+/** The `usualDetail` of the title is the tier. */
+export function memberCardBlock(title: TaggedCard, rows: readonly MemberRow[], maxWidth: number): LayoutBlock {
+  const heading: TaggedCard = { ...title, style: 'application', bold: true };
+  const wanted = Math.max(minWidth, widthOfHeading(heading), widthOfRows(rows) + 2 * inset);
+  const least = Math.min(maxWidthForWords, Math.max(wordWidth(heading), leastWidthOfRows(rows) + 2 * inset));
   const roundUp = (size: number): number => Math.ceil(size / widthStep) * widthStep;
   const width = Math.min(least > maxWidth ? roundUp(least) : maxWidth, roundUp(wanted));
-  const stateText = wordsOf(heading).find((words) => widthWith(words) <= width);
-  const detail = wordsOf(heading).length > 0 ? undefined : heading.detail;
-  const text = layOutText({ ...heading, detail, detailPlace: 'behind' }, width);
+  const { stateText, text } = layOutHeading(heading, width);
   const content = rowsBlock(rows, width - 2 * inset);
   const height = text.height + (rows.length > 0 ? content.height + 2 * inset : 0);
   const body = `M1 ${text.height}H${width - 1}V${height - 6}q0 5-5 5H6q-5 0-5-5z`;

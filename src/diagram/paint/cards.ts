@@ -32,7 +32,6 @@ const boxes: Readonly<Record<CardStyle, BoxLook>> = {
   row: { fill: 'card', line: undefined, radius: 5 },
   heading: { fill: 'block', line: undefined, radius: 5 },
   application: { fill: 'block', line: 'card-line', radius: 6 },
-  'application-name': { fill: 'block', line: 'card-line', radius: 6 },
   member: { fill: 'card', line: undefined, radius: 4 },
   moved: { fill: 'moved-tint', line: 'accent', radius: 6 },
   ghost: { fill: undefined, line: 'faint', radius: 6 },
@@ -154,13 +153,7 @@ function chevron(x: number, y: number, direction: keyof typeof chevrons): Tree {
   return stroke(`M${x} ${y}${chevrons[direction]}`, 'accent-text', 1.4);
 }
 
-const stylesWithoutIcon: ReadonlySet<Card['style']> = new Set([
-  'gate',
-  'tag',
-  'adapter-name',
-  'application-name',
-  'line',
-] as const);
+const stylesWithoutIcon: ReadonlySet<Card['style']> = new Set(['gate', 'tag', 'adapter-name', 'line'] as const);
 
 /** Returns the icon, or the chevron of something that folds. */
 function paintIcon(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
@@ -189,7 +182,7 @@ function paintState(card: PlacedCard, { x, height }: CardText): readonly Tree[] 
     return [label(card.stateText, width - 6, height / 2 + 4, { color, anchor: 'end' })];
   }
   if (!look || style === 'line' || style === 'tag') return [];
-  const glyphX = style === 'application-name' ? width - 21 : width - x + 8;
+  const glyphX = width - x + 8;
   return [kind === 'adapter' ? noPathCross(width - 9, height / 2) : stateGlyph(look, glyphX, height / 2 - 7, ink)];
 }
 

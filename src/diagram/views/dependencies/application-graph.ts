@@ -2,31 +2,30 @@
 
 import type { Application } from '../../../model/elements';
 import { append, distinct, groupBy, sumBy } from '../../../util/arrays';
+import { memoize } from '../../../util/memoize';
 import type { LayoutBlock } from '../../layout/blocks';
-import type { LayoutEngine } from '../../layout/engine';
-import { arrangeGraph, type Arrangement, type GraphArrow } from '../../layout/graph';
+import { countCrossings } from '../../layout/crossings';
+import type { GraphLayout, LayoutEngine, LayoutGraph } from '../../layout/engine';
+import { arrangeGraph, type GraphArrow } from '../../layout/graph';
+import { wrappedLayers } from '../../layout/layers';
 import { memberCardBlock, type MemberRow } from '../../layout/member-card';
 import type { PieceNeed } from './boxes';
 import type { DependencyInput } from './focus';
-import { leavesOf, type DependencyElement, type DependencyNeed, type Gate } from './needs';
+import { leavesOf, type DependencyNeed, type Gate } from './needs';
 import { maxRows, type DependencyRows } from './rows';
 
-/** What the cards show: their members with tags, only the names of these, a count, or a count and what is unfolded from it. */
-type Content = 'tags' | 'names' | 'count' | 'unfolded';
-
-type Form = Arrangement & { readonly content: Content };
+/** How wide the cards can be in px, and whether their rows have tags. */
+interface Form {
+  readonly maxBoxWidth: number;
+  readonly hasTags: boolean;
+}
 
 /** From the best to the worst. */
 const forms: readonly [Form, ...Form[]] = [
-  { direction: 'DOWN', maxBoxWidth: 248, content: 'tags' },
-  { direction: 'DOWN', maxBoxWidth: 200, content: 'tags', isCompact: true },
-  { direction: 'DOWN', maxBoxWidth: 164, content: 'tags', isCompact: true },
-  { direction: 'DOWN', maxBoxWidth: 136, content: 'names', isCompact: true },
-  { direction: 'RIGHT', maxBoxWidth: 232, content: 'tags' },
-  { direction: 'RIGHT', maxBoxWidth: 192, content: 'names' },
-  { direction: 'RIGHT', maxBoxWidth: 144, content: 'names' },
-  { direction: 'DOWN', maxBoxWidth: 104, content: 'count', isCompact: true },
-  { direction: 'RIGHT', maxBoxWidth: 104, content: 'count' },
+  { maxBoxWidth: 248, hasTags: true },
+  { maxBoxWidth: 168, hasTags: true },
+  { maxBoxWidth: 248, hasTags: false },
+  { maxBoxWidth: 152, hasTags: false },
 ];
 
 /** Splits applications into the sets that lines connect. A set with more than `maxLines` is drawn as single cards. */
@@ -76,6 +75,15 @@ function gateName({ of, enough }: Gate): string {
   return enough === 1 ? 'one of' : `${enough} of ${of.length}`;
 }
 
+function withoutTags(row: MemberRow): MemberRow {
+  return 'rows' in row ? { ...row, rows: row.rows.map(withoutTags) } : { ...row, tags: [] };
+}
+
+function isBetter(layout: GraphLayout, other: GraphLayout, width: number): boolean {
+  if (layout.width > width || other.width > width) return layout.width < other.width;
+  return countCrossings(layout.routes) < countCrossings(other.routes);
+}
+
 /** One connected set of applications. */
 export class ApplicationGraph {
   readonly #arrows: readonly GraphArrow[];
@@ -90,27 +98,41 @@ export class ApplicationGraph {
     this.#arrows = applications.flatMap((application, from) => this.#arrowsOf(application, from));
   }
 
-  /** Returns the first form that fits the width, or else the narrowest. Nothing unfolds in a picture, so it has no counts. */
+  /** A graph that is too wide wraps its layers, in the form with the fewest crossings and then the fewest layers. */
   async layOut(engine: LayoutEngine): Promise<LayoutBlock> {
-    const { width, options, isComplete } = this.input;
-    const [first, ...others] = forms;
-    let best = await this.#arrange(first, engine);
-    for (const form of others) {
-      if (best.width <= width) break;
-      if (form.content === 'count' && (isComplete || options.isImage === true)) continue;
-      const next = await this.#arrange(form, engine);
-      if (next.width < best.width) best = next;
+    const { width } = this.input;
+    const contents = this.applications.map((application) => ({
+      heading: this.rows.heading(application),
+      rows: this.#rowsOf(application),
+    }));
+    const cardsOf = memoize(({ maxBoxWidth, hasTags }: Form) =>
+      contents.map(({ heading, rows }) =>
+        memberCardBlock(heading, hasTags ? rows : rows.map(withoutTags), maxBoxWidth),
+      ),
+    );
+    let best = await this.#arrange(cardsOf(forms[0]), engine);
+    if (best.width <= width) return best;
+    const unavoidable = countCrossings(best.routes);
+    const choices = forms.map((form) => {
+      const cards = cardsOf(form);
+      const widths = cards.map((card) => card.width);
+      return { cards, layers: wrappedLayers(widths, this.#arrows, width) };
+    });
+    for (const { cards, layers } of choices.sort((first, second) => first.layers.length - second.layers.length)) {
+      const next = await this.#arrange(cards, engine, layers);
+      if (isBetter(next, best, width)) best = next;
+      if (best.width <= width && countCrossings(best.routes) <= unavoidable) break;
     }
-    // Unfolding a card never changes the form.
-    return best.form.content === 'count' ? this.#arrange({ ...best.form, content: 'unfolded' }, engine) : best;
+    return best;
   }
 
-  async #arrange(form: Form, engine: LayoutEngine): Promise<LayoutBlock & { readonly form: Form }> {
-    const nodes = this.applications.map(
-      (application) => (maxWidth: number) =>
-        memberCardBlock(this.rows.heading(application), this.#rowsOf(application, form.content), maxWidth),
-    );
-    return { ...(await arrangeGraph({ nodes, arrows: this.#arrows, hasSourcesFirst: false }, form, engine)), form };
+  #arrange(
+    cards: readonly LayoutBlock[],
+    engine: LayoutEngine,
+    layers?: LayoutGraph['layers'],
+  ): Promise<LayoutBlock & GraphLayout> {
+    const graph = { nodes: cards.map((card) => () => card), arrows: this.#arrows, hasSourcesFirst: false, layers };
+    return arrangeGraph(graph, { direction: 'DOWN', maxBoxWidth: Infinity, isCompact: layers !== undefined }, engine);
   }
 
   #arrowsOf(application: Application, from: number): readonly GraphArrow[] {
@@ -123,27 +145,22 @@ export class ApplicationGraph {
     });
   }
 
-  #rowsOf(application: Application, content: Content): readonly MemberRow[] {
+  #rowsOf(application: Application): readonly MemberRow[] {
     const { graph, isAffected } = this.input;
     const scope = graph.idOf(application);
     const needs = graph.needsOf(application).filter((need) => !this.#indexes.has(need));
     const members = distinct(leavesOf(needs));
-    if (content === 'count') return members.length > 0 ? [this.rows.countCard(scope, members, false, false)] : [];
-    const folding = this.rows.folding(scope, members, content === 'unfolded' ? 0 : maxRows, false);
+    const folding = this.rows.folding(scope, members, maxRows, false);
     const hidden = new Set(folding.hidden);
     const isShown = (need: DependencyNeed): boolean => leavesOf([need]).some((member) => !hidden.has(member));
     const rank = (need: DependencyNeed): number =>
       members.length > maxRows && leavesOf([need]).some(isAffected) ? 0 : 1;
-    const memberRow = (member: DependencyElement): MemberRow => {
-      const card = this.rows.member(member);
-      return content === 'tags' ? card : { ...card, tags: [] };
-    };
     const rowsOf = (parts: readonly DependencyNeed[], path: string): readonly MemberRow[] => {
       const shown = parts.filter(isShown).sort((first, second) => rank(first) - rank(second));
       const rest = distinct(leavesOf(parts.filter((part) => !isShown(part))));
       const own = shown.map((need, index): MemberRow => {
         const id = `${path}/${index}`;
-        return need.kind === 'some' ? { id, name: gateName(need), rows: rowsOf(need.of, id) } : memberRow(need);
+        return need.kind === 'some' ? { id, name: gateName(need), rows: rowsOf(need.of, id) } : this.rows.member(need);
       });
       return rest.length > 0 ? [...own, this.rows.countCard(folding.nextPageId, rest, own.length > 0, false)] : own;
     };

@@ -1,7 +1,9 @@
 /** The card of an application. */
 
-import { membersBehind } from '../../../model/applications';
+import { membersBehind, needOfApplication } from '../../../model/applications';
+import type { Cluster } from '../../../model/cluster';
 import type { Application } from '../../../model/elements';
+import { elementsIn } from '../../../model/needs/needs';
 import { tierOf } from '../../../model/tiers';
 import { formatCount, shortListOf } from '../../../util/text';
 import { ids } from '../../ids';
@@ -10,6 +12,13 @@ import type { Card } from '../../layout/card';
 import { elementCard } from '../elements';
 import type { ViewInput } from '../input';
 import { stateDetail } from '../roles';
+
+/** The virtual machines of the applications that it needs do not count. */
+function countOwnMachines(cluster: Cluster, application: Application): number {
+  const members = elementsIn([needOfApplication(cluster, application)]).filter(({ kind }) => kind !== 'application');
+  const behind = members.flatMap((member) => [...membersBehind(cluster, member)]);
+  return new Set(behind.filter(({ kind }) => kind === 'virtual_machine')).size;
+}
 
 export function applicationCard(application: Application, input: ViewInput): Card {
   const { cluster } = input;
@@ -23,7 +32,7 @@ export function applicationCard(application: Application, input: ViewInput): Car
     );
     return { ...card, ...trouble, detail: lacking === '' ? trouble.detail : `${trouble.detail} without ${lacking}` };
   }
-  const machines = [...membersBehind(cluster, application)].filter(({ kind }) => kind === 'virtual_machine').length;
+  const machines = countOwnMachines(cluster, application);
   return {
     ...card,
     detail: joinDetails(machines > 0 ? formatCount(machines, 'VM') : undefined, tierOf(cluster, application)?.name),

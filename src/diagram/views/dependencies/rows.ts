@@ -155,8 +155,10 @@ export class DependencyRows {
   heading(application: Application): TaggedCard {
     const { cluster, graph } = this.input;
     const card = applicationCard(application, this.input);
-    const detail = card.detailColor ? card.detail : tierOf(cluster, application)?.name;
-    return this.#withTags({ ...card, detail }, undefined, graph.needsOf(application), () => true);
+    const tier = tierOf(cluster, application)?.name;
+    const detail = card.detailColor ? card.detail : tier;
+    const heading = this.#withTags({ ...card, detail }, undefined, graph.needsOf(application), () => true);
+    return { ...heading, usualDetail: tier };
   }
 
   /** Returns the row of a member in that graph. */
@@ -338,8 +340,7 @@ export class DependencyRows {
     const hidden = ordered.filter((element, index) => !isShown(element, index));
     const link: TaggedCard = { id, kind: 'lane', name: 'Show fewer', style: 'link', toggle: { id, unfolded: true } };
     const paging = { nextPageId: pageId(pages), links: pages === 0 || input.options.isImage === true ? [] : [link] };
-    const isWorthCounting = hidden.length > 1 || limit === 0;
-    return isWorthCounting ? { ...paging, shown, hidden } : { ...paging, shown: [...shown, ...hidden], hidden: [] };
+    return hidden.length > 1 ? { ...paging, shown, hidden } : { ...paging, shown: [...shown, ...hidden], hidden: [] };
   }
 
   #fold(

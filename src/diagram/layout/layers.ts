@@ -1,0 +1,50 @@
+/** Puts the boxes of a graph into layers that fit a width, which elkjs cannot do. Sizes are in px. */
+
+import { sumBy } from '../../util/arrays';
+import { boxGap } from './engine';
+import type { GraphArrow } from './graph';
+
+type Arrows = readonly Pick<GraphArrow, 'from' | 'to'>[];
+
+/** What an arrow takes of a layer that it passes. */
+const passingWidth = 11;
+
+/** Returns the number of arrows in the longest chain that leads to a box. `limit` ends a cycle. */
+function depthOf(box: number, arrows: Arrows, limit: number): number {
+  let reached = new Set([box]);
+  for (let depth = 0; depth < limit; depth += 1) {
+    const incoming = arrows.filter(({ to }) => reached.has(to));
+    if (incoming.length === 0) return depth;
+    reached = new Set(incoming.map(({ from }) => from));
+  }
+  return limit;
+}
+
+/**
+ * Returns the boxes of each layer, from the top. Layers are filled from the bottom, and a box without room goes into
+ * a higher one. Boxes with the longest chain above them get their room first, which keeps the graph low.
+ */
+export function wrappedLayers(
+  widths: readonly number[],
+  arrows: Arrows,
+  width: number,
+): readonly (readonly number[])[] {
+  const depths = widths.map((_, box) => depthOf(box, arrows, widths.length));
+  const waiting = new Set([...widths.keys()].sort((first, second) => (depths[second] ?? 0) - (depths[first] ?? 0)));
+  const widthOf = (layer: readonly number[]): number => {
+    const passing = arrows.filter(
+      ({ from, to }) => waiting.has(from) !== waiting.has(to) && !layer.includes(from) && !layer.includes(to),
+    );
+    return sumBy(layer, (box) => widths[box]) + (layer.length - 1) * boxGap + passing.length * passingWidth;
+  };
+  const layers: number[][] = [];
+  while (waiting.size > 0) {
+    const ready = [...waiting].filter((box) => !arrows.some(({ from, to }) => from === box && waiting.has(to)));
+    // In a cycle, no box is ready.
+    const layer = (ready.length > 0 ? ready : [...waiting]).slice(0, 1);
+    for (const box of ready.slice(1)) if (widthOf([...layer, box]) <= width) layer.push(box);
+    for (const box of layer) waiting.delete(box);
+    layers.unshift(layer);
+  }
+  return layers;
+}
