@@ -1,6 +1,6 @@
 /** Draws a view of a design: builds it to the width, places it, and paints it. */
 
-import type { Diagram, DiagramOptions, ViewName } from './diagram';
+import type { Diagram, DiagramOptions, ImpactDiagram, ViewName } from './diagram';
 import type { Canvas } from './layout/blocks';
 import type { LayoutEngine } from './layout/engine';
 import { paint } from './paint/paint';
@@ -25,6 +25,15 @@ const views: Readonly<
 /** No view can be laid out narrower, in px. */
 const minWidth = 280;
 
+/** The Dependencies view shows the impact in its own graph, so it only gets the notes. */
+async function impactOf(preview: FailurePreview, input: PreviewInput, engine: LayoutEngine): Promise<ImpactDiagram> {
+  const { cluster, options } = input;
+  const notes = options.isImage === true ? preview.impact.notes : preview.otherNotes;
+  if (options.view === 'dependencies') return { notes, picture: undefined };
+  const width = Math.max(minWidth - 2 * margins.side, options.detailsWidth ?? input.width);
+  return drawImpact(cluster, { ...preview.impact, notes }, { ...options, width }, engine);
+}
+
 /** Draws a view of a design. `engine` is only used by the Dependencies view and the impact graph. */
 export async function drawDiagram(
   source: DiagramSource,
@@ -48,14 +57,7 @@ export async function drawDiagram(
     ...whole,
     ...details,
     sentence: preview?.sentence ?? sentence,
-    impact:
-      preview &&
-      (await drawImpact(
-        source.cluster,
-        options.isImage === true ? preview.impact : { ...preview.impact, notes: preview.otherNotes },
-        { ...options, width: Math.max(minWidth - 2 * margins.side, options.detailsWidth ?? input.width) },
-        engine,
-      )),
+    impact: preview && (await impactOf(preview, input, engine)),
     selected: input.selected,
     matches: input.matches.size,
     ...paint(canvas, input, whole),

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { shop } from '../diagram/shop';
+import { twelveApplications } from '../diagram/twelve-applications';
 import { accessibilityProblems, allThemes } from './accessibility';
 import { hasBrowser, type Page } from './harness/browser.mjs';
 import { exampleText, lastOf, send, unreadable, usePanels } from './panel-page';
@@ -79,6 +80,18 @@ describe.skipIf(!hasBrowser)('a preview (needs scripts/workbench)', () => {
     await shape(page, id).click(title);
     await page.locator('.preview').waitFor();
     expect(await center()).toEqual(before);
+  });
+
+  it('has one graph in Dependencies, and its details stay below a card that is clicked near the bottom', async () => {
+    const page = await open(twelveApplications, { view: 'dependencies', size: [1400, 720] });
+    const card = shape(page, 'application:Active Directory Logon');
+    const box = () => page.locator('[data-id="application:Active Directory Logon"] rect').first().boundingBox();
+    const before = await box();
+    await card.click(title);
+    await page.locator('.preview .finding').waitFor();
+    expect([await box(), await page.locator('.impact-picture').count()]).toEqual([before, 0]);
+    const { y = NaN, height = NaN } = before ?? {};
+    expect((await page.locator('.preview').boundingBox())?.y).toBeGreaterThan(y + height);
   });
 
   it.each(allThemes)('is accessible in the %s theme', async (theme) => {

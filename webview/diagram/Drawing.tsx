@@ -156,6 +156,8 @@ export function Drawing(props: DrawingProps): VNode {
 
   const activate = (shape: Shape | undefined, keepsOthers = false): void => {
     if (shape) scrolling.keep(shape);
+    // The impact graph of the other views needs its space.
+    if (shape && diagram.view === 'dependencies') scrolling.reserveSpaceFor(shape);
     // The last selection may have unfolded the volumes. They must not fold above the clicked card.
     const volumes = byId.get(ids.volumes);
     if (shape && volumes?.toggle?.unfolded && shape.y > volumes.y) act({ type: 'unfold', id: volumes.id });

@@ -21,7 +21,7 @@ const margin = 8;
 const keptHeight = 44;
 
 export class DiagramScrolling {
-  private parts: { readonly drawing: Element; readonly scroller: Element } | undefined;
+  private parts: { readonly drawing: Element; readonly scroller: HTMLElement } | undefined;
   private diagram: Diagram | undefined;
   private scale = 1;
   private targets: readonly Target[] = [];
@@ -34,7 +34,7 @@ export class DiagramScrolling {
 
   /** Starts to watch the element in which the drawing scrolls. Returns the function that ends this. */
   attach(drawing: Element | null): (() => void) | undefined {
-    const scroller = drawing?.closest('.scroller');
+    const scroller = drawing?.closest<HTMLElement>('.scroller');
     if (!drawing || !scroller) return undefined;
     this.parts = { drawing, scroller };
     scroller.scrollTo(0, 0);
@@ -65,6 +65,7 @@ export class DiagramScrolling {
   show(targets: readonly Target[]): void {
     this.targets = targets;
     this.keptAt = undefined;
+    this.parts?.scroller.style.removeProperty('--clicked-bottom');
     this.dropped = undefined;
     this.scroll();
   }
@@ -75,6 +76,14 @@ export class DiagramScrolling {
     this.dropped = undefined;
     this.keptAt = this.topOf(shape);
     this.notePosition();
+  }
+
+  /** Tells the style sheet where a clicked shape ends, so that the details can stay below it. */
+  reserveSpaceFor(shape: Shape): void {
+    const scroller = this.parts?.scroller;
+    if (!scroller) return;
+    const bottom = this.topOf(shape) + shape.height * this.scale - scroller.getBoundingClientRect().top;
+    scroller.style.setProperty('--clicked-bottom', `${Math.ceil(bottom) + 2 * margin}px`);
   }
 
   /** Keeps the first visible shape, unless something else is kept in view. */
