@@ -170,6 +170,11 @@ export function addFindings(one: FindingCount | undefined, other: FindingCount):
   return low.severity === 'info' && high.severity !== 'info' ? high : { ...high, count: one.count + other.count };
 }
 
+/** Whether a finding is about the memory or the processors of the nodes, which only the Overview shows. */
+export function isAboutCapacity({ code }: Finding): boolean {
+  return code.startsWith('capacity/');
+}
+
 /** Counts findings, except hints, by the id of the element on which they are shown. */
 export function findingCounts(
   cluster: Cluster,

@@ -99,7 +99,9 @@ describe('the Dependencies view', () => {
   });
 
   it.each([
-    [24, {}, 24],
+    [3, {}, 3],
+    [4, {}, 1],
+    [24, {}, 1],
     [25, {}, 0],
     [25, { selected: 'disk:LUN20' }, 1],
     [100, { isImage: true }, 100],
@@ -107,6 +109,19 @@ describe('the Dependencies view', () => {
   ])('of %i roles with a disk each and %j has %i frames', async (roles, options, frames) => {
     expect(framesOf(await diagramOf(luns(roles), { view, ...options }))).toHaveLength(frames);
   });
+
+  it.each([
+    ['', undefined, ['VM1']],
+    ['', 'disk:LUN11', ['VM11']],
+    ['generic_service Agent', undefined, ['VM2', 'VM1']],
+  ])(
+    'names all alike roles, and draws with “%s” in VM2 and %s selected the frames %j',
+    async (added, selected, frames) => {
+      const diagram = await diagramOf(luns(12).replace(/group "?VM2"? \{/, `$& ${added}\n`), { view, selected });
+      const roles = new Set(diagram.shapes.flatMap(({ id, name }) => (id.startsWith('group:') ? name : [])));
+      expect([framesOf(diagram), roles.size]).toEqual([frames, 12]);
+    },
+  );
 
   it.each([
     [6, undefined, ['VM1', 'VM3', 'VM5']],

@@ -27,7 +27,7 @@ describe('a finding', () => {
   it.each([
     ['error', false, 1],
     ['info', false, 1],
-    ['warning', true, 1],
+    ['error', true, 0],
     ['info', true, 0],
   ] as const)('(%s, in a run: %s) on an element with two cards has %i badges', async (severity, isRun, count) => {
     const atRest = sourceOf(text);
@@ -42,5 +42,18 @@ describe('a finding', () => {
     );
     expect(diagram.shapes.filter(({ id }) => id.startsWith('resource:DB'))).toHaveLength(2);
     expect(badgesIn(diagram)).toBe(count);
+  });
+
+  it.each([
+    ['capacity/not-tolerant', 'overview', [], 1],
+    ['capacity/not-tolerant', 'overview', ['node:H2'], 0],
+    ['capacity/not-tolerant', 'storage', [], 0],
+    ['storage/unknown-volume', 'storage', [], 1],
+  ] as const)('%s has in %s, with a preview of %j, %i badges', async (code, view, previewed, count) => {
+    const source = sourceOf(text);
+    const findings = source.findings
+      ?.filter((finding) => finding.code === 'language/unknown-attribute')
+      .map((finding) => ({ ...finding, code }));
+    expect(badgesIn(await draw({ ...source, findings }, { view, previewed }))).toBe(count);
   });
 });

@@ -13,6 +13,7 @@ describe('text in a given width', () => {
     ['SQL-NODE-01', 80, ['SQL-NODE-', '01']],
     ['Data 300 GB', 65, ['Data ', '300 GB']],
     ['back after 7 min 24 s', 115, ['back after ', '7 min 24 s']],
+    ['LUN 1 · 120 of 200 GB', 110, ['LUN 1 · ', '120 of 200 GB']],
     ['300 GB', 35, ['300 ', 'GB']],
     ['WWWW', 30, ['WW', 'WW']],
   ])('%s in %i px', (text, width, expected) => {

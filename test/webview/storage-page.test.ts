@@ -6,9 +6,12 @@ import { exampleText, lastOf, unreadable, usePanels } from './panel-page';
 describe.skipIf(!hasBrowser)('the Storage view in the panel (needs scripts/workbench)', () => {
   const open = usePanels();
 
-  it.each(allThemes)('unfolds the files of a disk accessibly in the %s theme', async (theme) => {
+  it.each(allThemes)('unfolds the files of a selected disk accessibly in the %s theme', async (theme) => {
     const page = await open(exampleText('luns-and-mount-points'), { view: 'storage', theme });
-    await page.locator('[data-id="contents:disk:LUN2"]').click();
+    const link = page.locator('[data-id="contents:disk:LUN2"]');
+    expect(await link.count()).toBe(0);
+    await page.locator('[data-id="disk:LUN2"]').click();
+    await link.click();
     await page.locator('[data-id="files:disk:LUN2"]').waitFor();
     expect(await accessibilityProblems(page)).toEqual([]);
     expect(await unreadable(page)).toEqual([]);

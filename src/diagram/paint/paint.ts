@@ -40,11 +40,12 @@ function accessibleName(card: PlacedCard, findings: FindingCount | undefined): s
 /** Returns the badges of cards. That of an element is on its own card, or else on the first that stands for it. */
 function badgesOf(
   cards: readonly PlacedCard[],
-  { findings, options, source }: ViewInput,
+  { findings, options, source, previewed }: ViewInput,
 ): ReadonlyMap<PlacedCard, FindingCount> {
+  // In a run or a preview, every mark is about the failure.
+  if (source.run || previewed.size > 0) return new Map();
   // In a picture, no list explains the badge of a warning or note.
-  const hasBadge = ({ severity }: FindingCount): boolean =>
-    options.isImage === true ? severity === 'error' : severity !== 'info' || !source.run;
+  const hasBadge = ({ severity }: FindingCount): boolean => options.isImage !== true || severity === 'error';
   const unplaced = new Map([...findings].filter(([, count]) => hasBadge(count)));
   const badges = new Map<PlacedCard, FindingCount>();
   const place = (card: PlacedCard, id = ''): void => {

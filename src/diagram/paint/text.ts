@@ -53,8 +53,10 @@ const unit = String.raw`(?:(?:[KMGTP]B|ms|s|min|h|d)\b|%)`;
 /** After a space, unless that is between a number and its unit. */
 const betweenWords = new RegExp(String.raw`(?<= )(?!(?<=\d )${unit})`);
 
-/** The same, but not within a time such as "5 min 41 s" either. */
-const betweenFigures = new RegExp(String.raw`${betweenWords.source}(?!(?<=\d ${unit} )\d)`);
+/** The same, but not within "5 min 41 s" or "120 of 200 GB" either. */
+const betweenFigures = new RegExp(
+  String.raw`${betweenWords.source}(?!(?<=\d ${unit} )\d)(?!(?<=\d (?:${unit} )?)of \d)(?!(?<=\d (?:${unit} )?of )\d)`,
+);
 
 const spaceBeforeUnit = new RegExp(String.raw`(?<=\d) (?=${unit})`, 'g');
 

@@ -11,7 +11,7 @@ import type { Moment } from '../../run/status/moment';
 import type { ShownState } from '../../run/status/states';
 import { Statuses } from '../../run/status/statuses';
 import type { Subject } from '../../run/trace';
-import { anchorsOf, findingCounts, isOneCard } from '../anchors';
+import { anchorsOf, findingCounts, isAboutCapacity, isOneCard } from '../anchors';
 import type { Diagram, DiagramOptions, FindingCount } from '../diagram';
 import { ids, parseId, resourceId, roleId } from '../ids';
 import type { LayoutBlock } from '../layout/blocks';
@@ -159,6 +159,7 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
   const statuses = new Statuses(source);
   const { infrastructure } = statuses;
   const failedDisks = run ? cluster.disks.all.filter((disk) => infrastructure.isDiskLost(disk)) : [];
+  const ownFindings = view === 'overview' ? findings : findings.filter((finding) => !isAboutCapacity(finding));
   return {
     statuses,
     nodeState: (node) => infrastructure.nodeState(node),
@@ -169,7 +170,7 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
     width: options.width - 2 * margins.side,
     stateView,
     initialView: run && stateViewOf(cluster, run.initial),
-    findings: findingCounts(cluster, view, findings),
+    findings: findingCounts(cluster, view, ownFindings),
     selected,
     previewed,
     matches,

@@ -109,14 +109,14 @@ class DependencyLayout {
     const { width, options, source } = this.input;
     const sections = all.filter((section) => !isEmpty(section));
     const limit = Math.max(maxRows, 3 * Math.floor(width / 160) - 1);
-    const blocks = sections.map(async ({ title, cards, isFolded, pieces, applications = [], fold }) => {
+    const blocks = sections.map(async ({ title, cards, isFolded, maxCards, pieces, applications = [], fold }) => {
       const line = fold && cardBlock(this.#rows.sectionLine(title, fold), width);
       if (fold?.toggle.unfolded === false) return line;
       const prompt = isFolded && options.isImage !== true ? ': select one to draw it' : '';
       const hasHeading = title !== '' && (sections.length > 1 || isFolded);
       // Beside the first piece of a run, the cards of the others matter less.
       const parts = [
-        cardGrid(this.#rows.cards(title, cards, isFolded ? limit : 3 * limit, isFolded), width),
+        cardGrid(this.#rows.cards(title, cards, maxCards ?? (isFolded ? limit : 3 * limit), isFolded), width),
         await this.#applications(applications),
         await this.#pieces(pieces, width),
       ];

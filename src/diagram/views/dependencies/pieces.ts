@@ -5,7 +5,9 @@ import { isVirtualMachine, type Application, type Disk, type Group } from '../..
 import { dependencyKeys } from '../../../model/values';
 import { concatenated, distinct, groupBy, ofEach, present } from '../../../util/arrays';
 import { memoize } from '../../../util/memoize';
+import { formatCount } from '../../../util/text';
 import { ids, machineClustersOf } from '../../ids';
+import { alikeFrames } from './alike-frames';
 import type { DependencyInput } from './focus';
 import { elementOfRole } from './graph';
 import { leavesOf, type DependencyElement, type DependencyNeed } from './needs';
@@ -32,6 +34,8 @@ export interface PieceSection {
   readonly cards: Elements;
   /** Whether the cards stand for pieces, which a selection opens. */
   readonly isFolded: boolean;
+  /** More cards are counted. Without it, that depends on the width. */
+  readonly maxCards?: number;
   readonly pieces: readonly Piece[];
   /** These applications are drawn as one graph. */
   readonly applications?: readonly Application[];
@@ -283,6 +287,12 @@ const titles = {
   machines: 'Virtual machines',
 };
 
+/** Alike roles are cards, above the frame of the first or selected one. All keep their cards, so a click moves none. */
+function alikeSection(roles: Elements, input: DependencyInput): PieceSection {
+  const title = `${formatCount(roles.length, 'role')} with the same structure`;
+  return { ...sectionOf(title, roles, false, input, roles[0]), cards: roles, maxCards: maxOpen };
+}
+
 /** Returns the whole design, without the subjects that are drawn in the `earlier` sections. */
 export function designSections(input: DependencyInput, earlier: readonly PieceSection[] = []): readonly PieceSection[] {
   const { cluster, graph } = input;
@@ -304,6 +314,9 @@ export function designSections(input: DependencyInput, earlier: readonly PieceSe
       input,
     );
   const clusters = machineClustersOf(cluster);
+  const undrawn = frames.filter((role) => !drawn.has(role));
+  const alike = input.isComplete || frames.length > maxOpen ? [] : alikeFrames(undrawn, input);
+  for (const role of alike.flat()) drawn.add(role);
   const sections = [
     applicationSection(
       cluster.applications.all.filter((application) => !drawn.has(application)),
@@ -311,6 +324,7 @@ export function designSections(input: DependencyInput, earlier: readonly PieceSe
     ),
     section(titles.clusters, clusters, maxOpenWithMembers),
     section(titles.frames, frames, maxOpen),
+    ...alike.map((set) => alikeSection(set, input)),
   ];
   sections.push(withVolumesFold(section(titles.volumes, volumes, maxOpen), [...earlier, ...sections], input));
   const pinned = [...input.pinnedElements];

@@ -147,6 +147,11 @@ function boxRow(
   return { width, height, place };
 }
 
+/** Every disk of a virtual machine has such files, so only a selected disk links to them. */
+function isPlainFile({ kind, isFile, isParent, hasSeveralUsers }: DiskContent): boolean {
+  return isFile && kind !== 'differencing' && !isParent && !hasSeveralUsers;
+}
+
 function boxRows(group: DiskGroup, width: number, fullWidth: number, input: StorageInput) {
   const { cluster, ownership } = input;
   const byKey = new Map<string | undefined, OwnedDisk>(group.disks.map((one) => [one.disk.key, one]));
@@ -192,7 +197,8 @@ function boxRows(group: DiskGroup, width: number, fullWidth: number, input: Stor
       files.push(frame(title, fullWidth, contentList(hidden, `contents:${id}`, fullWidth - 2 * padding, input)));
     }
     // In a run, a narrow box saves the line that the link would take.
-    const hasLink = isUnfolded || !input.source.run || width >= minWideBox || input.pinned.has(id);
+    const hasRoom = !input.source.run || width >= minWideBox;
+    const hasLink = isUnfolded || input.pinned.has(id) || (hasRoom && !hidden.every(isPlainFile));
     const bar = fillBar(disk, contents, width - indent - barInset, input);
     return row(
       [
