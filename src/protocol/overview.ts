@@ -14,8 +14,8 @@ interface DesignParams {
 export interface FindingRow extends ShapeFinding {
   /** Id of the element whose failure shows what the finding warns of; null if there is none. */
   readonly elementToFail: string | null;
-  /** Id of the element on which the Dependencies view shows it. */
-  readonly element: string | undefined;
+  /** Ids of the elements on which the Dependencies view shows it. */
+  readonly elements: readonly string[];
   /** The views that list it. */
   readonly views: readonly ViewName[];
 }
@@ -24,6 +24,8 @@ export interface FindingRow extends ShapeFinding {
 export interface FindingsView {
   readonly listed: readonly FindingRow[];
   readonly errorCount: number;
+  /** The error that takes the place of the headline in every view. */
+  readonly firstMistake?: ShapeFinding | undefined;
 }
 
 /** Faults with the same outcome. */

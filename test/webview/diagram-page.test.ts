@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { shapeAfterKey } from '../../webview/diagram/navigation';
 import { wrongCable } from '../diagram/cabled-designs';
+import { twelveApplications } from '../diagram/twelve-applications';
 import { hasBrowser, type Page } from './harness/browser.mjs';
 import { allThemes, accessibilityProblems } from './accessibility';
 import { exampleText, lastOf, send, unreadable, usePanels } from './panel-page';
@@ -113,10 +114,10 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     expect(await lastOf(page, 'simulate')).toEqual({ type: 'simulate', action: '0s fail witness' });
   });
 
-  it('lists what needs the selected element, and offers its failure', async () => {
+  it('marks what needs the selected element, and offers its failure', async () => {
     const page = await open(lab, { view: 'dependencies' });
     await shape(page, 'disk:CSV2').click();
-    await page.locator('.impact [aria-label="SQL-01"]').waitFor();
+    await page.locator('[data-id="resource:SQL-01"][aria-label*="stays down"]').waitFor();
     expect(await lastOf(page, 'select')).toEqual({ type: 'select', id: 'disk:CSV2' });
     await button(page, 'Step Through').click();
     expect(await lastOf(page, 'stepThrough')).toEqual({ type: 'stepThrough', actions: ['fail disk CSV2'] });
@@ -212,6 +213,18 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
       expect(await lastOf(page, 'place')).toMatchObject({ line: 0 });
     },
   );
+
+  it('keeps the verdict as the headline if the only error is a lack of memory', async () => {
+    const page = await open(`${lab}\ngroup Huge { owner = LAB-01  virtual_machine Huge { memory = 900GB } }`);
+    await page.locator('.finding:has-text("error:")').first().waitFor();
+    await page.locator('.design-verdict h1:has-text("Huge does not run")').waitFor();
+  });
+
+  it('has one card with one fix for all alternatives that nothing keeps apart', async () => {
+    const page = await open(twelveApplications, { view: 'dependencies' });
+    await button(page, 'Put 5 sets of alternatives into anti-affinity classes').waitFor();
+    expect(await page.locator('.finding:has-text("Nothing keeps")').count()).toBe(1);
+  });
 
   it('keeps the diagram in its place while a line cannot be read', async () => {
     const page = await open(lab);

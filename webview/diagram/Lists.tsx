@@ -163,10 +163,10 @@ interface FindingsProps {
 /** The most severe findings that concern a view. Errors and warnings are open, and the rest is folded. */
 export function FindingList({ findings, diagram, send }: FindingsProps): VNode | null {
   const { view, show, shapes } = diagram;
-  const isShown = (element: string | undefined): boolean =>
+  const isShown = (elements: readonly string[]): boolean =>
     show?.shown === undefined ||
-    (element !== undefined && shapes.some((shape) => shape.element === element && !shape.isReference));
-  const listed = findings.listed.filter(({ views, element }) => views.includes(view) && isShown(element));
+    shapes.some(({ element = '', isReference }) => elements.includes(element) && !isReference);
+  const listed = findings.listed.filter(({ views, elements }) => views.includes(view) && isShown(elements));
   if (listed.length === 0) return null;
   const open = listed.filter(({ severity }) => severity === 'error' || severity === 'warning');
   const folded = listed.filter((finding) => !open.includes(finding));

@@ -20,7 +20,7 @@ interface SummaryProps {
 
 function Statement({ state: { diagram, findings, singleFaults, version = 0 }, send }: SummaryProps): VNode | null {
   if (!diagram || diagram.shapes.length === 0) return null;
-  const error = findings?.listed.find(({ severity }) => severity === 'error');
+  const error = findings?.firstMistake;
   if (findings && error)
     return (
       <div class="design-verdict design-errors" role="status">

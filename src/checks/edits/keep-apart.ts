@@ -10,7 +10,7 @@ import type { ClusterNode, Group } from '../../model/elements';
 import { machineMb, nodeMb } from '../../model/memory';
 import { startingMachines, startingNode } from '../../model/owners';
 import { append, distinct, sumBy, unique } from '../../util/arrays';
-import { formatList } from '../../util/text';
+import { formatCount, formatList } from '../../util/text';
 import { hasSeparateParts, type Hosted, type RedundantSet, rolesOf } from '../queries/redundancy';
 import { antiAffinityClassesOf, classKeysOf } from './anti-affinity';
 import { withValues } from './new-blocks';
@@ -160,8 +160,16 @@ function describeClasses(set: RedundantSet): string {
     : `Put ${namesOf(set.alternatives.flat())} into anti-affinity class ${classesFor(set)[0]?.name ?? set.name}`;
 }
 
-export function keepApartFix(cluster: Cluster, set: RedundantSet): Fix {
-  const failback = needsFailback(cluster, set) ? ', and let them fail back to different nodes' : '';
+function fixOfSets(cluster: Cluster, sets: readonly RedundantSet[], title: string): Fix {
+  const failback = sets.some((set) => needsFailback(cluster, set)) ? ', and let them fail back to different nodes' : '';
   // Not preferred: the roles fail over to other nodes, where they can take the memory that another one needs.
-  return { title: describeClasses(set) + failback, preferred: false, edits: keepApartEdits(cluster, [set]) };
+  return { title: title + failback, preferred: false, edits: keepApartEdits(cluster, sets) };
+}
+
+export function keepApartFix(cluster: Cluster, set: RedundantSet): Fix {
+  return fixOfSets(cluster, [set], describeClasses(set));
+}
+
+export function keepAllApartFix(cluster: Cluster, sets: readonly RedundantSet[]): Fix {
+  return fixOfSets(cluster, sets, `Put ${formatCount(sets.length, 'set')} of alternatives into anti-affinity classes`);
 }

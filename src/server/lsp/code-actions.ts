@@ -17,7 +17,9 @@ import { blocksSimulation } from '../../checks/codes';
 import { useShortForm, expandShortForm } from '../../checks/edits/short-form';
 import { indentationOf } from '../../checks/edits/text';
 import { fixAll } from '../../checks/fix';
+import { mergedAntiAffinityFinding } from '../../checks/merged-findings';
 import { hasSyntaxErrors } from '../../checks/queries/syntax';
+import { lacksAntiAffinityClass } from '../../checks/rules/application/alternatives-together';
 import type { Edit, Finding } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import { spanTouches } from '../../language/span';
@@ -251,6 +253,14 @@ function findingsAt(document: Document, { findings }: Analysis, range: Range): r
   });
 }
 
+/** Adds the fix for all alike findings of the design to the first such finding among some. */
+function withMergedFix(some: readonly Finding[], { design, findings }: Analysis): readonly Finding[] {
+  const part = some.find(lacksAntiAffinityClass);
+  const merged = part && mergedAntiAffinityFinding(design.cluster, findings);
+  if (!merged) return some;
+  return some.map((finding) => (finding === part ? { ...part, fixes: [...part.fixes, ...merged.fixes] } : finding));
+}
+
 /**
  * Returns the fixes of all findings that touch the range. If several designs offer the same fix, it is returned once.
  * Fixes with placeholders are left out if the client does not support snippets.
@@ -263,7 +273,7 @@ function quickFixes(
   versionOf: VersionOf,
 ): CodeAction[] {
   const actions = analyses.flatMap((analysis) =>
-    findingsAt(document, analysis, range).flatMap((finding) =>
+    withMergedFix(findingsAt(document, analysis, range), analysis).flatMap((finding) =>
       actionsFor(finding, document, analysis, support, versionOf),
     ),
   );

@@ -1,6 +1,6 @@
 /** The rule `application/alternatives-together`, explained in docs/rules/application/alternatives-together.md. */
 
-import { blockHeaderOf } from '../../../language/declaration';
+import { blockHeaderOf, type Finding } from '../../../language/declaration';
 import type { AffinityRule, Application, Group } from '../../../model/elements';
 import { unique } from '../../../util/arrays';
 import { keepApartFix } from '../../edits/keep-apart';
@@ -22,6 +22,11 @@ export const alternativesTogether: DeclarationRule = {
       choicesIn(application.values.needs).flatMap((choice, index) => together(design, application, choice, index)),
     ),
 };
+
+/** Whether the fix of a finding adds anti-affinity classes. With a related affinity rule, it changes that instead. */
+export function lacksAntiAffinityClass({ code, fixes, related }: Finding): boolean {
+  return code === alternativesTogether.code && fixes.length > 0 && related.length === 0;
+}
 
 function mayMeet(design: Checked, { name, role, nodes }: Hosted, other: Hosted): boolean {
   const areApart = role && other.role && role !== other.role && areKeptApart(design, role, other.role);

@@ -1,7 +1,9 @@
 /** The findings that the panel lists below a diagram, with their fixes and the views that they concern. */
 
 import { linkOfFinding, singlePointCode } from '../../../analysis/rules/design/single-point-of-failure';
-import { shapesOfFindings } from '../../../diagram/anchors';
+import { isSimulationCode } from '../../../checks/codes';
+import { mergedAntiAffinityFinding } from '../../../checks/merged-findings';
+import { isAboutCapacity, shapesOfFindings } from '../../../diagram/anchors';
 import type { ViewName } from '../../../diagram/diagram';
 import { deviceId, ids, parseId } from '../../../diagram/ids';
 import type { Finding } from '../../../language/declaration';
@@ -40,11 +42,20 @@ export function shapeFindingOf({ documents }: Design, finding: Finding): ShapeFi
   return range && { severity, code, message, ...(detail && { detail }), fixes, uri: place.declaration.file, range };
 }
 
+/** A shortage or the result of a simulation is no mistake in the text, and is left to the verdict. */
+function isMistake(finding: Finding): boolean {
+  return !isAboutCapacity(finding) && !isSimulationCode(finding.code);
+}
+
 /** Returns the most severe findings for each view, without hints. */
 export function summarizeFindings({ design, findings }: Analysis): FindingsView {
-  const all = severities.flatMap((severity) => findings.filter((finding) => finding.severity === severity));
-  if (all.length === 0) return { listed: [], errorCount: 0 };
   const { cluster } = design;
+  const merged = mergedAntiAffinityFinding(cluster, findings);
+  const parts = new Set(merged?.parts);
+  const cards = merged ? [merged, ...findings.filter((finding) => !parts.has(finding))] : findings;
+  const partsOf = (finding: Finding): readonly Finding[] => (finding === merged ? merged.parts : [finding]);
+  const all = severities.flatMap((severity) => cards.filter((finding) => finding.severity === severity));
+  if (all.length === 0) return { listed: [], errorCount: 0 };
   const [inOverview, inNetwork] = [
     shapesOfFindings(cluster, 'overview', all),
     shapesOfFindings(cluster, 'network', all),
@@ -71,14 +82,16 @@ export function summarizeFindings({ design, findings }: Analysis): FindingsView 
   const inDependencies = shapesOfFindings(
     cluster,
     'dependencies',
-    byView.flatMap(({ shown }) => [...shown]),
+    byView.flatMap(({ shown }) => [...shown].flatMap(partsOf)),
   );
   const listed = all.flatMap((finding): readonly FindingRow[] => {
     const views = byView.filter(({ shown }) => shown.has(finding)).map(({ view }) => view);
     const row = views.length > 0 ? shapeFindingOf(design, finding) : undefined;
-    return row
-      ? [{ ...row, elementToFail: elementToFail(finding) ?? null, element: inDependencies(finding), views }]
-      : [];
+    if (!row) return [];
+    const elements = partsOf(finding).flatMap((part) => inDependencies(part) ?? []);
+    return [{ ...row, elementToFail: elementToFail(finding) ?? null, elements, views }];
   });
-  return { listed, errorCount: all.filter(({ severity }) => severity === 'error').length };
+  const errors = findings.filter(({ severity }) => severity === 'error');
+  const mistake = errors.find(isMistake);
+  return { listed, errorCount: errors.length, firstMistake: mistake && shapeFindingOf(design, mistake) };
 }
