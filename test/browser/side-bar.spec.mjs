@@ -240,4 +240,12 @@ describe('the side bar, with the text editor closed', () => {
     await propertiesView(page).getByText('Gateway').first().waitFor();
     await screenshot(page, 'side bar small and dark');
   });
+
+  it('keeps the verdicts on the screen when a selection scrolls the tree', async () => {
+    const { page } = window();
+    await shape(panel(page), 'network:Backup').click();
+    await treeRow(page, 'Backup').and(page.locator('.selected')).waitFor();
+    await treeRow(page, 'VM-01').waitFor({ state: 'detached' });
+    await treeRow(page, 'Survives any one node').waitFor();
+  });
 });

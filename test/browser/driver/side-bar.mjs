@@ -50,6 +50,6 @@ export async function addToSection(page, section, kind) {
  * @param {Page} page
  */
 async function scrollTreeToTop(page) {
-  await page.locator('.sidebar .monaco-list').first().hover();
+  await page.locator('.sidebar .monaco-list').last().hover();
   for (let turn = 0; turn < 10; turn += 1) await page.mouse.wheel(0, -1000);
 }

@@ -1,4 +1,4 @@
-/** Registers the side bar and its commands, and keeps its tree on the design in front and on the step of a simulation. */
+/** Registers the side bar and its commands, and keeps its trees on the design in front and on the step of a simulation. */
 
 import * as vscode from 'vscode';
 import { designChangedNotification, startSimulatedNotification } from '../../../protocol/diagram';
@@ -17,7 +17,8 @@ const typingPause_ms = 200;
 export const registerSideBar: Feature = (services) => {
   const { designs, server } = services;
   const disposables = createDisposables();
-  const tree = disposables.add(new SideBarTree(services));
+  const verdicts = disposables.add(new SideBarTree(services, 'verdicts'));
+  const tree = disposables.add(new SideBarTree(services, 'elements'));
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const update = (): void => {
@@ -25,6 +26,7 @@ export const registerSideBar: Feature = (services) => {
     timer = undefined;
     const uri = designs.inFront();
     if (!uri !== !tree.uri) void vscode.commands.executeCommand('setContext', 'hacluster.hasDesign', uri !== undefined);
+    verdicts.show(uri?.toString());
     tree.show(uri?.toString());
   };
   const updateAfterPause = (): void => {

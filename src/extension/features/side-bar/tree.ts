@@ -1,4 +1,4 @@
-/** The tree view of the side bar. It shows the rows that the server sends for the design in front. */
+/** A tree view of the side bar. It shows the rows that the server sends for the design in front. */
 
 import * as vscode from 'vscode';
 import type { ElementTarget, MenuItem } from '../../../protocol/element-menu';
@@ -22,6 +22,11 @@ interface TreeRow extends Parent, ElementTarget {
   readonly parent: TreeRow | undefined;
 }
 
+/** The verdicts have a view of their own, so that they stay on the screen while the elements scroll. */
+const viewIds = { verdicts: 'hacluster.verdicts', elements: 'hacluster.sideBar' } as const;
+
+type TreeContent = keyof typeof viewIds;
+
 const colors: Readonly<Record<RowTone, string | undefined>> = {
   normal: undefined,
   good: 'charts.green',
@@ -44,6 +49,11 @@ async function keepOpen(uri: vscode.Uri): Promise<void> {
   if (uri.scheme !== 'untitled') await vscode.workspace.openTextDocument(uri);
 }
 
+/** Of the rows at the top, only verdicts open a page. */
+function contentOf({ page }: SideBarRow): TreeContent {
+  return page === undefined ? 'elements' : 'verdicts';
+}
+
 function isRow(parent: Parent): parent is TreeRow {
   return parent.keys.length > 0;
 }
@@ -60,7 +70,7 @@ function childOf(parent: Parent, row: SideBarRow): TreeRow {
 export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
   readonly #changed = new vscode.EventEmitter<TreeRow[] | undefined>();
   readonly onDidChangeTreeData = this.#changed.event;
-  readonly #view = vscode.window.createTreeView('hacluster.sideBar', { treeDataProvider: this, canSelectMany: true });
+  readonly #view: vscode.TreeView<TreeRow>;
   readonly #listeners: readonly vscode.Disposable[];
   #top: Parent | undefined;
   #isOutdated = false;
@@ -81,13 +91,18 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
     }
   });
 
-  constructor(private readonly services: Services) {
+  constructor(
+    private readonly services: Services,
+    private readonly content: TreeContent,
+  ) {
+    const canSelectMany = content === 'elements';
+    this.#view = vscode.window.createTreeView(viewIds[content], { treeDataProvider: this, canSelectMany });
     this.#listeners = [
       this.#view.onDidChangeVisibility(this.#catchUp),
       this.#view.onDidChangeSelection(({ selection }) => this.#followRows(selection)),
       services.selection.onDidChange(({ uri, element, origin }) => {
-        // Following the table would scroll the verdicts away while it is edited.
-        const follows = origin !== 'tree' && origin !== 'table';
+        // Following the table would scroll the tree with every arrow key.
+        const follows = content === 'elements' && origin !== 'tree' && origin !== 'table';
         this.#toReveal = !follows || element === undefined ? undefined : { uri: uri.toString(), element };
         // A command has just edited the text.
         if (origin === 'command') this.#isOutdated = true;
@@ -143,7 +158,7 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
       return;
     }
     this.#top = uri === undefined ? undefined : { uri, keys: [] };
-    this.#view.title = 'HA Cluster';
+    if (this.content === 'elements') this.#view.title = 'HA Cluster';
     this.#view.message = '';
     this.#changed.fire(undefined);
   }
@@ -159,9 +174,10 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
     try {
       await keepOpen(vscode.Uri.parse(uri));
       const answer = await this.services.server.request(sideBarRowsRequest, { uri, keys });
-      if (answer && this.isShowing(uri)) this.#view.title = answer.cluster;
+      if (answer && this.content === 'elements' && this.isShowing(uri)) this.#view.title = answer.cluster;
       this.#view.message = '';
-      return answer?.rows ?? [];
+      const rows = answer?.rows ?? [];
+      return keys.length > 0 ? rows : rows.filter((row) => contentOf(row) === this.content);
     } catch (error) {
       // A notification would appear again after each keystroke.
       this.#view.message = `Could not read the design: ${errorMessageOf(error)}`;
