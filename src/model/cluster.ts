@@ -104,8 +104,6 @@ export interface Cluster {
   readonly domainLoss?: DomainLoss | undefined;
   /** Set to try the other order of roles with the same priority. No source says which one Windows uses. */
   readonly movesSmallestFirst?: true | undefined;
-  /** Set to try another node, by its key, as the one from which dynamic quorum takes the vote if the design leaves that open. */
-  readonly losesVoteByChance?: string | undefined;
   /** Only for a collected cluster. */
   readonly condition?: Condition;
   /** In the model of a guest cluster: the design that declares it, in which its paths and needs are looked up. */

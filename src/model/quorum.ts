@@ -104,6 +104,8 @@ export interface QuorumSetup {
   readonly dynamic: boolean;
   /** Whether the weights of nodes count; otherwise each has one vote. */
   readonly weighted: boolean;
+  /** Key of the node that loses its vote in place of the highest one, if the design leaves that choice to Windows. */
+  readonly losesVoteByChance?: string | undefined;
 }
 
 /** Returns the quorum configuration of a cluster. Missing settings are derived from the witness. */
@@ -149,7 +151,11 @@ export function selectedToLoseVote(cluster: Cluster): string | undefined {
 }
 
 /** Returns the node that loses its vote: the selected one, else the voter with the highest number, outside the preferred site if possible. */
-function nodeThatLosesVote(cluster: Cluster, voters: readonly string[]): string | undefined {
+function nodeThatLosesVote(
+  cluster: Cluster,
+  { losesVoteByChance }: QuorumSetup,
+  voters: readonly string[],
+): string | undefined {
   const first = selectedToLoseVote(cluster);
   if (first !== undefined && voters.includes(first)) return first;
   const site = cluster.settings?.values.preferred_site?.key;
@@ -158,7 +164,6 @@ function nodeThatLosesVote(cluster: Cluster, voters: readonly string[]): string 
     return site !== undefined && node !== undefined && siteOf(cluster, node) !== site;
   };
   const candidates = voters.some(isElsewhere) ? voters.filter(isElsewhere) : voters;
-  const { losesVoteByChance } = cluster.host ?? cluster;
   return candidates.find((key) => key === losesVoteByChance) ?? candidates.at(-1);
 }
 
@@ -198,7 +203,8 @@ export function countVotes(
   }
   const even = voters.length % 2 === 0;
   const witness = usable && (even || !cluster.profile.dynamicWitness) ? 1 : 0;
-  const victim = witness === 0 && breaksTie(cluster, voters.length) ? nodeThatLosesVote(cluster, voters) : undefined;
+  const victim =
+    witness === 0 && breaksTie(cluster, voters.length) ? nodeThatLosesVote(cluster, setup, voters) : undefined;
   for (const key of voters) if (key !== victim) nodes.set(key, 1);
   return {
     nodes,

@@ -59,6 +59,8 @@ export interface RunInput {
   readonly details?: false;
   /** Number of events after which the run is cut off, if that is fewer than usual. */
   readonly events?: number;
+  /** Set to try another node as the one from which dynamic quorum takes the vote, whenever Windows has the choice. */
+  readonly losesVoteByChance?: { readonly name: string; readonly cluster?: string | undefined };
 }
 
 function actionOf(scenario: Scenario, statement: AtStatement, time_ms: number): TimedAction | undefined {

@@ -20,6 +20,7 @@ import { balancePeriodically } from './cluster/load-balancing';
 import { reactToTask } from './consequences';
 import { copiesMissingOnDrives, countMissingDrives, whyPoolRefusesDrain } from './questions/pools';
 import { timings } from './rules';
+import { takeVoteByChance } from './start/other-vote';
 import { startInSlices, startRun, type StartedRun } from './start/run';
 import type { Engine } from './state/engine';
 import type { Task } from './state/planning';
@@ -78,6 +79,7 @@ export function* simulateInSlices(cluster: Cluster, input: RunInput): Generator<
   const started = yield* startWithProgress(cluster);
   const { engine } = started;
   if (input.details === false) engine.recorder.log.keepOnlyChanges();
+  takeVoteByChance(engine, input);
   planActions(engine, input.actions);
   if (input.periodic !== false) balancePeriodically(engine);
   yield { time_ms: 0, events: 0 };

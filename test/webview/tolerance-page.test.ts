@@ -92,6 +92,16 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     return { row, column };
   };
 
+  it.each([
+    ['above RTO', 'tier Gold { rto = 1m }\ndefaults { group { tier = Gold } }'],
+    ['value ignored', 'defaults { boot_time = 8m }'],
+  ])('says why an interruption is not green: %s', async (remark, addition) => {
+    const design = [headOf({ nodes: 3, version: '2022' }), machineGroup({ name: 'ERP' }), addition].join('\n');
+    const page = await open(toleranceTable(1, resultsOf(clusterOf(design))).table);
+    await page.locator(`td.restarts:has-text("${remark}")`).first().waitFor();
+    await screenshot(page, 'tolerance-amber');
+  });
+
   it('lists the failures that need an administrator', async () => {
     const page = await open(toleranceTable(1, resultsOf(clusterOf(stretched), ['node', 'site', 'link'])).table);
     await page.getByText('Archive stays down: manual steps recover it, data may be lost').first().waitFor();

@@ -38,14 +38,17 @@ function rivalsBetween(run: Run, nodes: readonly Voter[], first: number, last: n
   const state = history.at(first);
   const voting = nodes.filter(({ name, cluster }) => state.get('node', name, 'votes', cluster) === 1);
   if (voting.length === nodes.length || voting.length % 2 === 0) return [];
-  const changesOf = (node: Voter): readonly string[] =>
-    history
-      .changesOf(node, 'state')
-      .filter((step) => first < step && step <= last)
-      .flatMap((step) => eventOf(run.events, step) ?? [])
-      .map(({ time_ms, code, to }) => [time_ms, code, to].join());
-  const changing = nodes.filter((node) => changesOf(node).length > 0);
-  return changing.length * 2 > voting.length ? unique(voting, (node) => [node.site, ...changesOf(node)].join()) : [];
+  const stateAt = ({ name, cluster }: Voter, step: number) => history.at(step).get('node', name, 'state', cluster);
+  const changesOf = (node: Voter): readonly number[] =>
+    history.changesOf(node, 'state').filter((step) => first < step && step <= last);
+  const leaving = nodes.filter((node) =>
+    [...(voting.includes(node) ? [first] : []), ...changesOf(node)].some((step) => stateAt(node, step) !== 'up'),
+  );
+  if (leaving.length * 2 < voting.length) return [];
+  return unique(voting, (node) => {
+    const events = changesOf(node).flatMap((step) => eventOf(run.events, step) ?? []);
+    return [node.site, ...events.map(({ time_ms, code, to }) => [time_ms, code, to])].join();
+  });
 }
 
 function rivalsAmong(run: Run, nodes: readonly Voter[]): readonly Voter[] {
@@ -58,5 +61,5 @@ function rivalsAmong(run: Run, nodes: readonly Voter[]): readonly Voter[] {
 export const runsWithOtherVotes = memoize((run: Run, cluster: Cluster): readonly RunWithOtherVote[] =>
   votersByCluster(cluster)
     .flatMap((nodes) => rivalsAmong(run, nodes))
-    .map((node) => ({ node, run: simulate({ ...cluster, losesVoteByChance: node.name.toLowerCase() }, run.input) })),
+    .map((node) => ({ node, run: simulate(cluster, { ...run.input, losesVoteByChance: node }) })),
 );

@@ -247,7 +247,8 @@ export function countAmong(
   const goneKeys = gone
     .toSorted((one, other) => nodeVotes(engine, [other]) - nodeVotes(engine, [one]))
     .map(({ node }) => node.key);
-  const counted = countVotes(engine.cluster, setup, keys, hasWitness, goneKeys);
+  const { cluster, losesVoteByChance } = engine;
+  const counted = countVotes(cluster, { ...setup, losesVoteByChance }, keys, hasWitness, goneKeys);
   const votes = [...counted.nodes.values()].reduce((sum, one) => sum + one, counted.witness);
   const ofNodes = keys.reduce((sum, key) => sum + (counted.nodes.get(key) ?? 0), 0);
   const present = ofNodes + (hasWitness ? counted.witness : 0);

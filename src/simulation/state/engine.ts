@@ -88,6 +88,8 @@ export class Engine {
   running = true;
   /** The cluster was forced to start without a majority of votes, and has none yet. */
   forcedQuorum = false;
+  /** Key of the node that the input of the run names in `losesVoteByChance`. */
+  losesVoteByChance: string | undefined = undefined;
   /** When the cluster formed again, ms; undefined if it has run from the start. */
   formedAt: number | undefined = undefined;
   /** Owner of the core group, which holds a witness that is not a disk. */

@@ -120,6 +120,7 @@ describe('the mark of a run', () => {
     ${'four'}      | ${'at 0s fail node N4'}                                           | ${''}
     ${'selected'}  | ${'at 0s fail node N2'}                                           | ${''}
     ${'preferred'} | ${'at 0s fail site West'}                                         | ${''}
+    ${'guests'}    | ${'at 0s fail node B; at 1h repair node B'}                       | ${'G1'}
   `('tries the other vote: $design, $actions', ({ design, actions, expected }: Case) => {
     const [cluster, run] = runOf(designs[design], `${actions}; expect outage of Mail below 5m`);
     const { mark, worseVote } = runResult(cluster, run);
@@ -140,6 +141,7 @@ describe('the mark of a run', () => {
     ${'vm'}    | ${'at 0s fail node A'}
     ${'three'} | ${'at 0s fail node N1'}
     ${'four'}  | ${'at 0s fail node N1'}
+    ${'three'} | ${'at 0s fail node N1; at 1h repair node N1'}
   `('takes no further run if the votes are not close: $design', ({ design, actions }: Case) => {
     const [cluster, run] = runOf(designs[design], actions);
     expect(runsWithOtherVotes(run, cluster)).toEqual([]);

@@ -39,7 +39,9 @@ it('finds the outages of every node that could lose its vote, without trying eac
           actions.map(({ time, verb, node }) => `at ${time} ${verb} node N${node % count}`).join(';'),
         );
         const tried = [run, ...runsWithOtherVotes(run, cluster).map((other) => other.run)];
-        const all = cluster.nodes.all.map(({ key }) => simulate({ ...cluster, losesVoteByChance: key }, run.input));
+        const all = cluster.nodes.all.map(({ name }) =>
+          simulate(cluster, { ...run.input, losesVoteByChance: { name } }),
+        );
         expect(new Set(tried.map(outagesOf))).toEqual(new Set([run, ...all].map(outagesOf)));
       },
     ),
