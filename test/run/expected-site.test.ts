@@ -1,4 +1,7 @@
 import { expect, it } from 'vitest';
+import { parseSavedTrace } from '../../src/interchange/hatrace/read';
+import { replayedRun } from '../../src/interchange/hatrace/replay';
+import { savedTrace } from '../../src/interchange/hatrace/write';
 import { runOf } from '../support/result';
 import { eastAndWest } from '../support/two-sites';
 
@@ -61,4 +64,17 @@ it.each([
   const design = eastAndWest.replace('{ rack = R1 }', node);
   const [verdict] = verdictsOf('at 0s move group CRM to W1; expect CRM online on East', design);
   expect(verdict?.detail).toContain(words);
+});
+
+it('a saved simulation keeps the verdicts', () => {
+  const [cluster, run] = runOf(
+    eastAndWest,
+    'at 0s fail node E1; expect CRM online on site East; expect CRM online on West',
+  );
+  const parsed = parseSavedTrace(JSON.stringify(savedTrace(cluster, run, '')));
+  if ('problem' in parsed) throw new Error(parsed.problem);
+  expect(replayedRun(parsed.trace, cluster, true).verdicts).toMatchObject([
+    { text: 'CRM online on site East', passed: true },
+    { text: 'CRM online on West', passed: false },
+  ]);
 });
