@@ -3,13 +3,10 @@
 import { readFileSync } from 'node:fs';
 import * as ts from 'typescript/ast';
 import { API } from 'typescript/sync';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { projectFiles } from '../support/project-files';
 
 const root = new URL('../../', import.meta.url);
-
-const compiler = new API();
-afterAll(() => compiler.close());
 
 /** Source files with texts that are displayed as Markdown. */
 const markdownWriters =
@@ -24,7 +21,7 @@ const isWords = (text: string): boolean => /:\d+: .*[a-z]{3}/is.test(text);
 /**
  * Returns the texts in a source file with their line numbers, without the `source` of rules, which is not displayed.
  */
-function textsOf(file: string): readonly string[] {
+function textsOf(compiler: API, file: string): readonly string[] {
   const source = compiler.createSourceFile(file, readFileSync(new URL(file, root), 'utf8')).sourceFile;
   const found: string[] = [];
   const visit = (node: ts.Node): void => {
@@ -53,12 +50,20 @@ function shownIn(value: unknown, path: string): readonly string[] {
 }
 
 describe('texts that are shown as they are', () => {
-  it('have no marks of Markdown and name no document that a reader does not have', () => {
-    const files = ['src', 'webview'].flatMap((folder) => projectFiles(folder));
-    const sources = files.filter((name) => /\.tsx?$/.test(name) && !markdownWriters.test(name));
-    expect(sources.length).toBeGreaterThan(300);
-    expect(sources.flatMap(textsOf).filter((text) => marks.test(text) && isWords(text))).toEqual([]);
-  });
+  // The API of the compiler hangs under Wine, and the texts are the same on every system.
+  it.skipIf(process.platform === 'win32')(
+    'have no marks of Markdown and name no document that a reader does not have',
+    () => {
+      const files = ['src', 'webview'].flatMap((folder) => projectFiles(folder));
+      const sources = files.filter((name) => /\.tsx?$/.test(name) && !markdownWriters.test(name));
+      expect(sources.length).toBeGreaterThan(300);
+      const compiler = new API();
+      onTestFinished(() => compiler.close());
+      const texts = sources.flatMap((file) => textsOf(compiler, file));
+      expect(texts.length).toBeGreaterThan(sources.length);
+      expect(texts.filter((text) => marks.test(text) && isWords(text))).toEqual([]);
+    },
+  );
 
   it('have none in the manifest; the walkthrough marks code by two backticks', () => {
     const manifest: unknown = JSON.parse(readFileSync(new URL('package.json', root), 'utf8'));
