@@ -129,6 +129,7 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
   });
 
   it.each([
+    ['green', lab, ['0s fail node LAB-03'], 4],
     ['green', lab, failover, 3],
     [
       'red',
@@ -138,7 +139,7 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
     ],
   ])('begins a %s result with its parts and its best remedy', async (_, design, faults, parts) => {
     const page = await open(design, { faults, size: [460, 600] });
-    await page.locator('.phases button').last().click();
+    while (!(await isResult(page))) await next(page);
     await page.locator('.remedies.best li').waitFor();
     expect(await page.locator('.downtime li').count()).toBe(parts);
     const topOf = async (selector: string) => (await page.locator(selector).boundingBox())?.y ?? NaN;

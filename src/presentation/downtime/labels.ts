@@ -33,7 +33,7 @@ const predicates: Readonly<Record<Exclude<WaitReason, CommonReason>, string>> = 
   threshold: 'has reached its failover threshold',
   memory: 'waits for memory',
   affinity: 'waits for a node that anti-affinity allows',
-  no_replica: 'has no replica that takes over by itself',
+  no_replica: 'cannot fail over by itself',
   no_path: 'waits for a node with a path to its disk',
   no_device: 'waits for a node with a free device',
   local_tpm: 'waits for the node with its TPM certificates',

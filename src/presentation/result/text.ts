@@ -136,7 +136,7 @@ export function runText(
     ...resultLines(cluster, run),
     ...describeLinks(settingLinks(settingsOfResult(runResult(cluster, run))), cite).map((line) => `  ${line}`),
     ...section('What happens:', [table(runAccount(cluster, run), { numbers: [0] })]),
-    ...downtimeSection(cluster, run, cite),
+    deferred(() => downtimeSection(cluster, run, cite)),
     ...details(formatCount(run.events.length, 'event'), section('Events:', eventLines(run, 2))),
     ...details('outages', outageSections(cluster, run)),
     ...caveats,

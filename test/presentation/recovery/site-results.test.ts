@@ -185,7 +185,7 @@ describe('the words for an outage with replicas', () => {
     [
       replicaDesign(),
       'at 0s fail site North; at 2h repair site North',
-      'ERP has no replica that takes over by itself until “repair site North”',
+      'ERP cannot fail over by itself until “repair site North”',
     ],
     [
       witnessIn('London', databaseDesign()).replace('owner = DB1', 'owner = DR'),
