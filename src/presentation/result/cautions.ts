@@ -13,7 +13,7 @@ import { exceededRtos } from '../../analysis/result/rto';
 import { ignoredValues } from '../../checks/ignored-values';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
-import { formOf, type Run, type TraceEvent } from '../../run/trace';
+import { formOf, type Run } from '../../run/trace';
 import { present } from '../../util/arrays';
 import { formatSome, paragraph } from '../../util/text';
 import { describeWhyUntested } from '../assumptions';
@@ -40,8 +40,6 @@ interface Described {
   readonly cluster: Cluster;
   readonly run: Run;
   readonly result: RunResult;
-  /** Selects the events of the part of the run that is described. */
-  readonly isIn: (event: TraceEvent) => boolean;
 }
 
 /** Says which action was refused, and why. */
@@ -80,24 +78,22 @@ function describeWorseEnd({ outcome }: WorseVote, own: Outcome): string {
 }
 
 const wordings: Readonly<Record<Concern, (described: Described) => readonly CautionWords[]>> = {
-  data_loss: ({ cluster, run, result, isIn }) => {
-    const losses = result.dataLoss.filter(isIn);
-    if (losses.length === 0) return [];
+  data_loss: ({ cluster, run, result }) => {
+    const losses = result.dataLoss;
     const texts = [
-      describeLosses(cluster, run, losses, result.recoverySteps.some(isIn)),
+      describeLosses(cluster, run, losses, result.recoverySteps.length > 0),
       ...describeLosingData(result.outcome),
       ...describeResumed(run, losses),
     ];
     return texts.map((text) => ({ brief: 'data may be lost', text }));
   },
-  refused: ({ result, isIn }) => {
-    const refused = result.refused.filter(({ action }) => isIn(action));
+  refused: ({ result }) => {
+    const { refused } = result;
     const brief = `${refused.length === 1 ? 'an action was' : `${refused.length} actions were`} refused`;
     return refused.slice(0, maxNotes).map((refusal) => ({ brief, text: describeRefusal(refusal) }));
   },
-  administrator: ({ run, result, isIn }) => {
-    const steps = result.recoverySteps.filter(isIn);
-    if (steps.length === 0) return [];
+  administrator: ({ run, result }) => {
+    const steps = result.recoverySteps;
     const isForced = steps.some((step) => formOf(step) === 'force quorum');
     const otherSteps = isForcedWithoutOutage(run, steps) ? 'a failover was forced' : 'an administrator had to step in';
     return [{ brief: isForced ? 'quorum had to be forced' : otherSteps, text: describeSteps(run, steps) }];
@@ -107,8 +103,8 @@ const wordings: Readonly<Record<Concern, (described: Described) => readonly Caut
       brief: 'a failure is not tested',
       text: describeWhyUntested(untested),
     })),
-  failed_move: ({ result, isIn }) => {
-    const moves = result.failedMoves.filter(({ failure }) => isIn(failure));
+  failed_move: ({ result }) => {
+    const moves = result.failedMoves;
     return moves.slice(0, maxNotes).map(({ start, failure }) => ({
       brief: `${moves.length === 1 ? 'a move' : `${moves.length} moves`} failed`,
       text: paragraph(
@@ -153,21 +149,12 @@ const wordings: Readonly<Record<Concern, (described: Described) => readonly Caut
   },
 };
 
-function describeConcerns(concerns: readonly Concern[], described: Described): readonly Caution[] {
-  return concerns.flatMap((concern) => wordings[concern](described).map((words) => ({ ...words, concern })));
-}
-
-/** Returns the cautions about the events from `first` to `last`, the most serious first. */
-export function cautionsIn(cluster: Cluster, run: Run, first: number, last: number): readonly Caution[] {
-  const isIn = ({ id }: TraceEvent): boolean => first <= id && id <= last;
-  const result = runResult(cluster, run);
-  return describeConcerns(['data_loss', 'refused', 'administrator', 'failed_move'], { cluster, run, result, isIn });
-}
-
 /** Returns all cautions of a run, the most serious first. */
 export function cautionsOfRun(cluster: Cluster, run: Run): readonly Caution[] {
   const result = runResult(cluster, run);
-  return describeConcerns(result.concerns, { cluster, run, result, isIn: () => true });
+  return result.concerns.flatMap((concern) =>
+    wordings[concern]({ cluster, run, result }).map((words) => ({ ...words, concern })),
+  );
 }
 
 /** Returns the sentences about some concerns, if the run has them. */
