@@ -78,12 +78,12 @@ function missingVotes(cluster: Cluster, run: Run, stop: TraceEvent): readonly st
 const domainRules: ReadonlySet<unknown> = new Set<RuleId>(['needs-domain', 'witness-needs-domain']);
 
 /** Describes the event at which the cluster lost quorum. `down` says what is down with it; it can be empty. */
-export function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down: string, last = Infinity): ResultTexts {
+function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down: string): ResultTexts {
   const { votes, present, needed } = stop.details ?? {};
   const isCounted = typeof votes === 'number' && typeof present === 'number' && typeof needed === 'number';
   const missing = missingVotes(cluster, run, stop);
   const lacksDomain = run.events.some(
-    ({ id, kind, details }) => id > stop.id && id <= last && kind === 'node' && domainRules.has(details?.rule),
+    ({ id, kind, details }) => id > stop.id && kind === 'node' && domainRules.has(details?.rule),
   );
   const wouldSuffice = !isCounted || present + missing.length >= needed;
   const sentences = [
