@@ -243,8 +243,8 @@ describe('the side bar, with the text editor closed', () => {
 
   it('keeps the verdicts on the screen when a selection scrolls the tree', async () => {
     const { page } = window();
-    await shape(panel(page), 'network:Backup').click();
-    await treeRow(page, 'Backup').and(page.locator('.selected')).waitFor();
+    await shape(panel(page), 'disk:CSV1').click();
+    await treeRow(page, 'CSV1').and(page.locator('.selected')).waitFor();
     await treeRow(page, 'VM-01').waitFor({ state: 'detached' });
     await treeRow(page, 'Survives any one node').waitFor();
   });
