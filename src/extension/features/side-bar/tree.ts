@@ -188,7 +188,9 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
   async #update(): Promise<void> {
     this.#isOutdated = false;
     const changed = this.#top ? await this.#updateChildren(this.#top) : [];
-    if (changed.length > 0) this.#changed.fire(changed.every(isRow) ? changed : undefined);
+    if (changed.length === 0) return;
+    // VS Code indents a row by whether any sibling has children, so the verdicts are refreshed together.
+    this.#changed.fire(this.content === 'elements' && changed.every(isRow) ? changed : undefined);
   }
 
   /** Updates the rows below a parent that VS Code has asked for. Returns those that look different or have other children. */
