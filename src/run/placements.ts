@@ -160,3 +160,13 @@ export function placementDetailsOf(event: TraceEvent): TraceDetails | undefined 
 
 /** The reason for a placement decision. */
 export type PlacementTrigger = 'resource failure' | 'node failure' | 'best possible' | 'start';
+
+/** Returns why the cluster has looked for a node. A saved simulation has that in its details. */
+export function triggerOf({ placement, details }: TraceEvent): string | undefined {
+  return placement?.trigger ?? details?.trigger;
+}
+
+/** Whether a decision is about a move that no failure has forced. */
+export function isPlanned(decision: TraceEvent): boolean {
+  return triggerOf(decision) === 'best possible';
+}

@@ -64,11 +64,7 @@ function BestRemedy({ run, send }: RunProps): VNode | null {
   const hasAdvice = recovery !== null && (recovery?.plan !== null || recovery.repairs !== '');
   if (remedies && !best && (!staysDown(run) || hasAdvice)) return null;
   return (
-    <section
-      class="remedies best"
-      aria-label={staysDown(run) ? 'What would help' : 'What would shorten it'}
-      aria-busy={!remedies}
-    >
+    <section class="remedies best" aria-label="What would help" aria-busy={!remedies}>
       {remedies && best ? (
         <Changes remedies={remedies} shown={[best]} send={send} />
       ) : (

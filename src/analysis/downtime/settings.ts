@@ -65,6 +65,8 @@ export function usesSavedState({ member, wait, events }: PeriodInRun): boolean {
   return events.some(({ code, subject }) => subject.name === member.name && codes.includes(code));
 }
 
+const nearestFirst = ['same_subnet', 'cross_subnet', 'cross_site'] as const;
+
 /** The pair of nodes with the fastest heartbeat notices a loss first. */
 function heartbeatSettings(period: PeriodInRun): readonly Setting[] {
   const { cluster, run } = period;
@@ -89,7 +91,7 @@ function heartbeatSettings(period: PeriodInRun): readonly Setting[] {
         ms: detectionTime(heartbeatBetween(own, node, other)),
       })),
     )
-    .sort((left, right) => left.ms - right.ms);
+    .sort((left, right) => left.ms - right.ms || nearestFirst.indexOf(left.scope) - nearestFirst.indexOf(right.scope));
   if (!fastest) return [];
   const holder = guest ?? ({ kind: 'cluster', name: cluster.name } as const);
   const further = [settingOf(holder, `${fastest.scope}_delay`), settingOf(holder, 'regroup_time')];

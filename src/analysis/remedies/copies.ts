@@ -214,7 +214,7 @@ function fasterClients(roles: readonly Group[], limit_ms: number): readonly Reme
   ];
 }
 
-/** The same without a target that says how fast is enough. */
+/** Shortens the time in which clients find a new address, in a run without a missed target. */
 export const fasterReconnect: RemedyKind = ({ missed, runs, affectedWithGuests }) => {
   const waits = runs.flatMap(({ run }) => run.outages).flatMap((outage) => outage.waits);
   if (missed || !waits.some(({ why }) => why === 'reconnect')) return [];

@@ -1,6 +1,7 @@
 /** The moves that an administrator requested and the cluster began, but that did not bring the role to their target. */
 
 import { historyOf } from '../../run/history';
+import { isPlanned } from '../../run/placements';
 import { actionBehind, causesOf, formOf, type Run, type TraceEvent } from '../../run/trace';
 import { groupBy, unique } from '../../util/arrays';
 
@@ -13,10 +14,8 @@ export interface FailedMove {
 
 const movingForms: readonly string[] = ['move group', 'force failover', 'drain node', 'resume node'];
 
-function beginsRequestedMove({ events }: Run, { id, code, placement, details }: TraceEvent): boolean {
-  // A saved run has the trigger among the details.
-  const trigger = placement?.trigger ?? details?.trigger;
-  const action = code === 'placed' && trigger === 'best possible' ? actionBehind(events, id) : undefined;
+function beginsRequestedMove({ events }: Run, event: TraceEvent): boolean {
+  const action = event.code === 'placed' && isPlanned(event) ? actionBehind(events, event.id) : undefined;
   return action !== undefined && movingForms.includes(formOf(action));
 }
 
@@ -36,7 +35,8 @@ function failureOfMove(run: Run, start: TraceEvent, later: readonly TraceEvent[]
     const { id, code, to } = event;
     if (hasArrived(run, start, id)) return undefined;
     if (code === 'migration_canceled') return event;
-    if (code === 'placed' || code === 'not_placed' || to === 'online')
+    const goesElsewhere = code === 'placed' && event.node !== start.node;
+    if (goesElsewhere || code === 'not_placed' || to === 'online')
       return causesOf(run.events, event).find((cause) => cause.id > start.id && cause.to === 'failed') ?? event;
   }
   return undefined;

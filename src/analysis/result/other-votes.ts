@@ -3,7 +3,7 @@
 import type { Cluster } from '../../model/cluster';
 import { membersOf } from '../../model/guest-clusters';
 import { siteOf } from '../../model/sites';
-import { historyOf } from '../../run/history';
+import { historyOf, sharedSteps } from '../../run/history';
 import { eventOf, type Run, type Subject } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { distinct, unique } from '../../util/arrays';
@@ -57,9 +57,14 @@ function rivalsAmong(run: Run, nodes: readonly Voter[]): readonly Voter[] {
   return distinct(counts.flatMap((step, index) => rivalsBetween(run, nodes, step, counts[index + 1] ?? Infinity)));
 }
 
+/** A saved run can be that of an earlier version of the design. */
+function followsFromDesign(run: Run, cluster: Cluster): boolean {
+  return run.final !== undefined || sharedSteps(run, simulate(cluster, run.input)) === run.events.length;
+}
+
 /** Returns the runs with the other choices. There are none if the votes are never close. */
-export const runsWithOtherVotes = memoize((run: Run, cluster: Cluster): readonly RunWithOtherVote[] =>
-  votersByCluster(cluster)
-    .flatMap((nodes) => rivalsAmong(run, nodes))
-    .map((node) => ({ node, run: simulate(cluster, { ...run.input, losesVoteByChance: node }) })),
-);
+export const runsWithOtherVotes = memoize((run: Run, cluster: Cluster): readonly RunWithOtherVote[] => {
+  const rivals = votersByCluster(cluster).flatMap((nodes) => rivalsAmong(run, nodes));
+  if (rivals.length === 0 || !followsFromDesign(run, cluster)) return [];
+  return rivals.map((node) => ({ node, run: simulate(cluster, { ...run.input, losesVoteByChance: node }) }));
+});

@@ -8,8 +8,10 @@ import { isOnlySlow, mayHaveRemedies, runTrial, type SimulatedRun } from '../../
 import type { Design } from '../../model/design';
 import type { Run } from '../../run/trace';
 import { mapProgress } from '../../util/slices';
+import { paragraph } from '../../util/text';
 import type { MarkedAnswer } from '../printout';
 import { describeResult } from '../result/headline';
+import { describeExcessOfHeadline } from '../result/rto';
 import {
   allOffers,
   changedFiles,
@@ -22,7 +24,8 @@ import {
 function* headlineOf({ answer: { cluster, run } }: AnsweredDesign<SimulatedRun>): Work<MarkedAnswer> {
   const recovery = yield* mapProgress(findRecoveryInSlices(cluster, run), () => ({ done: 0, total: 1 }));
   const { mark, headline } = describeResult(cluster, run, recovery);
-  return withQuestionCount({ mark, text: `${headline}.` }, yield* scenarioQuestions(cluster, run));
+  const text = paragraph(`${headline}.`, describeExcessOfHeadline(cluster, run));
+  return withQuestionCount({ mark, text }, yield* scenarioQuestions(cluster, run));
 }
 
 /** Undefined if no change could improve the run. */

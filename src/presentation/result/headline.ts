@@ -304,7 +304,7 @@ function reservationOf(cluster: Cluster, run: Run, cautions: readonly Caution[])
 /** Puts the result of a run into words. `recovery`: its steps, once they are known. */
 export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery): ResultWords {
   const cautions = cautionsOfRun(cluster, run);
-  const excess = cautions[0]?.concern === 'exceeded_rto' ? describeExcessOfHeadline(cluster, run) : undefined;
+  const excess = describeExcessOfHeadline(cluster, run);
   // The excess refers to the time in the headline, so no caution may come between them.
   const inHeadline = excess ? [] : cautions;
   const inNotes = excess ? cautions.slice(1).map(({ text }) => text) : [];

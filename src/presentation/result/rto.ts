@@ -39,10 +39,10 @@ export function describeExceededRtos(exceeded: readonly TimedDowntime[]): string
 
 /** Returns `That is 41 s more than its RTO.` if the headline has one subject, and its time is the one that is too long. */
 export function describeExcessOfHeadline(cluster: Cluster, run: Run): string | undefined {
-  const { applications, affected, staysDown } = runResult(cluster, run);
+  const { applications, affected, staysDown, concerns } = runResult(cluster, run);
   const isAboutApplications = applications.length > 0 || applicationsKeptRunning(cluster, run).length > 0;
   const [only, other] = isAboutApplications ? applications : affected;
-  if (!only || other || staysDown) return undefined;
+  if (!only || other || staysDown || concerns[0] !== 'exceeded_rto') return undefined;
   const exceeded = exceededRtos(run, cluster);
   const own = exceeded.find(({ holder }) => holder === tierHolderOf(cluster, only.subject));
   if (own?.outage_ms !== only.outage_ms) return undefined;

@@ -14,7 +14,7 @@ import { historyOf } from '../../run/history';
 import type { TimedExpectation } from '../../run/input';
 import { lastStops } from '../../run/node-stops';
 import { isOfApplication } from '../../run/outages';
-import { candidatesOf } from '../../run/placements';
+import { candidatesOf, isPlanned } from '../../run/placements';
 import { rejectionTexts } from '../../run/rejections';
 import { findSubject } from '../../run/subjects';
 import {
@@ -31,7 +31,6 @@ import {
 import { assumptionsIn, timings } from '../../simulation/rules';
 import { runToEnd } from '../../util/slices';
 import { countOf, formatList, formatSome, formatState } from '../../util/text';
-import { isPlanned } from './event-facts';
 import { linksInSlices, settledTime } from './events';
 import { rankTexts } from './ranks';
 

@@ -68,16 +68,6 @@ export function reliesOn({ details }: TraceEvent, ...rules: readonly RuleId[]): 
   return rules.some((rule) => rule === details?.rule);
 }
 
-/** Returns why the cluster has looked for a node. A saved simulation has that in its details. */
-export function triggerOf({ placement, details }: TraceEvent): string | undefined {
-  return placement?.trigger ?? details?.trigger;
-}
-
-/** Whether a decision is about a move that no failure has forced. */
-export function isPlanned(decision: TraceEvent): boolean {
-  return triggerOf(decision) === 'best possible';
-}
-
 const factsByCode: Readonly<Partial<Record<EventCode, EventFactKind>>> = {
   refused: 'refused',
   placed: 'placed',

@@ -100,7 +100,8 @@ const describeDown: Describe = (facts) => {
   const applications = subjectsOf(facts).filter(({ kind }) => kind === 'application');
   if (services.length === 0) return say(facts, 'is down', 'are down');
   const stop = say(services, 'stops', 'stop');
-  const others = applications.filter(({ name }) => name !== who(services));
+  const named = who(services);
+  const others = applications.filter(({ name }) => name !== named);
   return others.length > 0
     ? `${stop}, and ${formatApplications(others)} with ${byNumber(services, 'it', 'them')}`
     : stop;

@@ -4,6 +4,7 @@ import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { findGroup } from '../../model/guest-clusters';
 import { formatMemory } from '../../model/memory';
+import { historyOf } from '../../run/history';
 import { candidatesOf } from '../../run/placements';
 import { rejectionTexts } from '../../run/rejections';
 import { statusesAt } from '../../run/status/statuses';
@@ -110,8 +111,13 @@ export function describeRejections(cluster: Cluster, run: Run, facts: AlikeFacts
     return `it has reached its failover threshold${period_ms ? ` for a period of ${formatRounded(period_ms)}` : ''}`;
   }
   const ofOthers = others.map((other) => untriedNodes(other.event));
-  const common = untriedNodes(event).filter(({ node, rejected_by }) =>
-    ofOthers.every((nodes) => nodes.some((other) => other.node === node && other.rejected_by === rejected_by)),
+  const owner = historyOf(run)
+    .at(event.id - 1)
+    .get('group', subject.name, 'owner');
+  const common = untriedNodes(event).filter(
+    ({ node, rejected_by }) =>
+      node !== owner &&
+      ofOthers.every((nodes) => nodes.some((other) => other.node === node && other.rejected_by === rejected_by)),
   );
   const clauses = [...groupBy(common, (candidate) => predicateOf(cluster, run, event, candidate))].map(
     ([[singular, plural], some]) =>

@@ -5,7 +5,7 @@ import { isOfApplication } from '../../run/outages';
 import { firstStepOfOutage, outageAt } from '../../run/status/outage-steps';
 import type { ShownState } from '../../run/status/states';
 import { statusesAt, type Statuses } from '../../run/status/statuses';
-import { eventOf, subjectKey, type Outage, type Run, type TraceEvent } from '../../run/trace';
+import { eventOf, subjectKey, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { applicationsDownAt } from '../result/applications';
@@ -87,10 +87,14 @@ function applicationFacts(cluster: Cluster, run: Run, events: readonly TraceEven
   const before = new Set(applicationsDownAt(cluster, run, first.id - 1));
   const after = new Set(applicationsDownAt(cluster, run, last.id));
   const loss = factOf('down', events.findLast(({ id }) => beginning.has(id)) ?? last);
-  const back = factOf('available', events.findLast(({ id }) => ending.has(id)) ?? last);
+  const step = (events.findLast(({ id }) => ending.has(id)) ?? last).id;
+  const returnOf = (subject: Subject): Fact => {
+    const ended = Math.min(outageAt({ run, step: first.id - 1 }, subject)?.ended ?? step, step);
+    return { kind: 'available', subject, step, event: eventOf(run.events, ended) ?? last, reason: 'members' };
+  };
   return [
     ...[...after].filter((subject) => !before.has(subject)).map((subject) => ({ ...loss, subject })),
-    ...[...before].filter((subject) => !after.has(subject)).map((subject) => ({ ...back, subject, reason: 'members' })),
+    ...[...before].filter((subject) => !after.has(subject)).map(returnOf),
   ];
 }
 

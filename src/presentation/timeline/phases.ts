@@ -6,18 +6,11 @@
 import { isRebalancing } from '../../analysis/result/moved';
 import type { RunPosition } from '../../protocol/timeline';
 import { countWhile } from '../../run/columns';
+import { isPlanned, triggerOf } from '../../run/placements';
 import type { Run, TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import {
-  factKindOf,
-  isOwnerChange,
-  isPlanned,
-  phaseOfFact,
-  triggerOf,
-  waitEndedBy,
-  type WaitKind,
-} from './event-facts';
+import { factKindOf, isOwnerChange, phaseOfFact, waitEndedBy, type WaitKind } from './event-facts';
 import { outageEdges } from './outage-facts';
 import { futileRetries } from './retries';
 
@@ -77,6 +70,9 @@ const minWait_ms = 1000;
 
 /** What happens this soon after a move, such as a further failed health check, belongs to the same phase. */
 const maxPause_ms = 20_000;
+
+/** A service that is back this much later than the one before it gets a phase of its own. */
+const maxReturnGap_ms = 120_000;
 
 /** These kinds begin a phase in the middle of an instant, after those that are listed for them. */
 const followsAtOnce: Readonly<Partial<Record<PhaseKind, readonly PhaseKind[]>>> = {
@@ -183,8 +179,9 @@ class EpisodeDivider {
   #continued(kind: PhaseKind, event: TraceEvent, moveReason: string | undefined): Draft | undefined {
     const current = this.drafts.at(-1);
     const isSoon = (draft: Draft): boolean => event.time_ms - draft.time_ms < maxPause_ms;
-    if (kind === 'outcome' || kind === 'retries' || kind === 'rebalances')
-      return current?.kind === kind ? current : undefined;
+    if (kind === 'outcome')
+      return current?.kind === kind && event.time_ms - current.time_ms < maxReturnGap_ms ? current : undefined;
+    if (kind === 'retries' || kind === 'rebalances') return current?.kind === kind ? current : undefined;
     if (current?.kind === kind && (kind === 'detected' || (kind !== 'moves' && isSoon(current)))) return current;
     if (kind === 'action' || kind === 'stops' || event.code === 'removed') return undefined;
     const moves = this.#latestBeforeOutcome();
@@ -194,7 +191,7 @@ class EpisodeDivider {
     // Further moves belong to the phase from the first arrival on, however long they take.
     const isFurtherMove = moveReason !== undefined && hasArrival;
     if (!isSoon(moves) && !isFurtherMove) return undefined;
-    if (moves !== current) this.drafts.pop();
+    this.drafts.splice(this.drafts.lastIndexOf(moves) + 1);
     return moves;
   }
 }

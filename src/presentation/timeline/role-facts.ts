@@ -5,9 +5,10 @@ import type { Cluster } from '../../model/cluster';
 import { isConfiguration, type Group } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
 import { historyOf } from '../../run/history';
+import { isPlanned, triggerOf } from '../../run/placements';
 import { causesOf, eventOf, formOf, subjectOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
-import { isPlanned, reliesOn, triggerOf } from './event-facts';
+import { reliesOn } from './event-facts';
 import type { Fact, MoveReason } from './fact';
 import { obstacleToPlacement, obstacleToStart } from './obstacles';
 

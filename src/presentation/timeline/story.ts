@@ -139,8 +139,10 @@ function formatTimeOfPhase(context: Context, step: number): string {
   const { run, phase, facts } = context;
   if (phase.kind === 'waits') return `for ${formatRounded(lengthOfWait(context))}`;
   const time = formatRounded(timeOf(run, step));
-  const first = phase.kind === 'outcome' ? facts.at(-1) : facts[0];
-  return formatRounded(timeOf(run, first?.step ?? step)) === time ? time : `by ${time}`;
+  // "Has started" is still true at a later time, and a pool can have been degraded for long.
+  const timed = facts.filter(({ kind }) => kind !== 'booted' && kind !== 'degraded');
+  const first_ms = timed.reduce((min, { event }) => Math.min(min, event.time_ms), timeOf(run, step));
+  return formatRounded(first_ms) === time ? time : `by ${time}`;
 }
 
 type PhaseWords = Pick<PhaseView, 'label' | 'state' | 'when' | 'headline' | 'sentence'>;

@@ -102,6 +102,7 @@ describe('the mark of a run', () => {
     ${'vm'}        | ${'at 0s move group ERP to B; at 1h fail node B'}                                          | ${''}
     ${'role'}      | ${'at 0s offline group Mail; at 1m move group Mail; at 1h fail node B'}                    | ${''}
     ${'role'}      | ${'at 0s offline group Mail; at 0s move group Mail; at 1h fail node B'}                    | ${''}
+    ${'role'}      | ${'at 0s move group Mail to B; at 100ms fail node A'}                                      | ${''}
   `('finds failed moves: $design, $actions', ({ design, actions, expected }: Case) => {
     const { failedMoves } = runResult(...runOf(designs[design], actions));
     expect(failedMoves.map(({ start }) => start.subject.name).join()).toBe(expected);
@@ -145,6 +146,15 @@ describe('the mark of a run', () => {
   `('takes no further run if the votes are not close: $design', ({ design, actions }: Case) => {
     const [cluster, run] = runOf(designs[design], actions);
     expect(runsWithOtherVotes(run, cluster)).toEqual([]);
+  });
+
+  it.each([
+    ['has', designs.two, 1],
+    ['does not have', `${designs.two}\ngroup Web { owner = N2  generic_service Site }`, 0],
+  ])('only tries another vote for a saved run of today’s design, which %s its events', (_, design, count) => {
+    const [, run] = runOf(designs.two, 'at 0s fail node N2');
+    const [cluster] = runOf(design, '');
+    expect(runsWithOtherVotes({ ...run, final: undefined }, cluster)).toHaveLength(count);
   });
 
   it.each`

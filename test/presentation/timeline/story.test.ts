@@ -380,3 +380,25 @@ describe('the load balancer', () => {
     expect(moved.map(({ info }) => info.name)).toEqual(['V']);
   });
 });
+
+describe('the account of a run', () => {
+  it.each([
+    ['20m', /^4 min 5\d s$/],
+    ['1m', /^by 5 min 4\d s$/],
+  ])('does not give an application the time of a virtual machine that boots for %s', (bootTime, expected) => {
+    const cluster = clusterOf(`${headOf({ version: '2022', nodes: 3 })}
+      group Fast { owner = HV-01  virtual_machine Fast { memory = 2GB  boot_time = 10s } }
+      group Slow { owner = HV-01  virtual_machine Slow { memory = 2GB  boot_time = ${bootTime} } }
+      application Shop { needs = Fast }`);
+    const account = runAccount(cluster, runOf(cluster, ['0s fail node HV-01']));
+    expect(account.find(([, text]) => text.includes('Shop is available again'))?.[0]).toMatch(expected);
+  });
+
+  it('does not blame the drained node for a role that cannot leave it', () => {
+    const machines = ['1', '2'].map((n) => machineGroup({ name: `V${n}`, group: `owner = HV-0${n}`, memory: '24GB' }));
+    const cluster = clusterOf([headOf({ version: '2022', nodes: 2 }), ...machines].join('\n'));
+    expect(runAccount(cluster, runOf(cluster, ['0s drain node HV-01']))[0]?.[1]).toContain(
+      'V1 cannot be moved, because HV-02 does not have enough free memory.',
+    );
+  });
+});
