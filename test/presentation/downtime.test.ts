@@ -100,7 +100,7 @@ describe('where the time goes', () => {
       sql(),
       'at 0s fail witness; at 1m restart node N2; at 1m restart node N3; at 1m restart node N4',
       [
-        '3 min | The cluster has no quorum | witness | boot_time of N4',
+        '3 min | The cluster has no quorum without the witness and N4 | witness | boot_time of N4',
         '3 s | SQL starts | online_time of Engine (guessed)',
       ],
     ],

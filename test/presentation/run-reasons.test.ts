@@ -114,3 +114,13 @@ it('a node resumes although one of its roles cannot fail back', () => {
   expect(run.events.some(({ code }) => code === 'refused')).toBe(true);
   expect(runResult(cluster, run).refused).toEqual([]);
 });
+
+it.each([
+  ['0s disconnect site Harbour from site Airport', ['AIRPORT-1 and AIRPORT-2']],
+  ['0s disconnect site Airport from site Harbour', ['HARBOUR-1 and HARBOUR-2']],
+  ['0s partition [HARBOUR-1] from [HARBOUR-2, AIRPORT-1, AIRPORT-2]', []],
+])('the result of “%s” names a side that only loses by an assumption', (action, sides) => {
+  const cluster = example('stretched-sites');
+  const { notes } = describeResult(cluster, runOf(cluster, [action]));
+  expect(notes.flatMap(({ text }) => /the side of (.*) loses/.exec(text)?.[1] ?? [])).toEqual(sides);
+});

@@ -6,6 +6,7 @@ import type { Setting } from '../../run/causes';
 import { countWhile } from '../../run/columns';
 import { actionBehind, type Run, type TraceEvent } from '../../run/trace';
 import { isTemporary } from '../../run/waits';
+import { isClusterStop, missingVotes } from '../result/quorum-loss';
 import { isDisrupting } from '../result/reasons';
 import { runSubject } from '../result/subject';
 import { longestPeriod, outageParts, type OutagePart } from './parts';
@@ -25,6 +26,8 @@ export interface PartDetails {
   readonly usesSavedState: boolean;
   readonly waitsForWitness: boolean;
   readonly waitsForHeartbeats: boolean;
+  /** Whose votes a stopped cluster lacked. */
+  readonly missingVotes: readonly string[];
   /** The action that removed the obstacle, such as a repair. */
   readonly awaitedAction: TraceEvent | undefined;
 }
@@ -45,7 +48,12 @@ export function detailsOfPart(cluster: Cluster, run: Run, part: OutagePart): Par
     countWhile(run.events.length, (index) => timeAt(index) <= longest.to_ms),
   );
   const period: PeriodInRun = { ...longest, cluster, run, events };
+  const stop =
+    part.why === 'quorum'
+      ? run.events.findLast((event) => isClusterStop(event) && event.time_ms <= longest.from_ms)
+      : undefined;
   return {
+    missingVotes: stop ? missingVotes(cluster, run, stop) : [],
     settings: settingsOfPeriod(period),
     usesSavedState: usesSavedState(period),
     waitsForWitness: awaitedEvents(period, 'witness_arbitrated').length > 0,

@@ -15,6 +15,7 @@ import { addedDiskReplicas, fasterReplicas } from './replicas';
 import { saferResiliency } from './resiliency';
 import {
   disableFailback,
+  enableFailback,
   enableRestart,
   liveMovesFirst,
   processorCompatibility,
@@ -41,6 +42,7 @@ const allKinds: readonly RemedyKind[] = [
   higherHeartbeatThresholds,
   higherGuestThresholds,
   disableFailback,
+  enableFailback,
   milderQuarantine,
   shorterPeriod,
   guestWitnesses,

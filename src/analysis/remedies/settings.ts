@@ -50,6 +50,20 @@ export const disableFailback: RemedyKind = ({ affectedWithGuests }) => {
   return aloneAndTogether('auto_failback', changes);
 };
 
+/** A failback only adds an outage, so it can only help a scenario that expects a role on its preferred owner. */
+export const enableFailback: RemedyKind = ({ affectedWithGuests }) => {
+  const changes = affectedWithGuests
+    .filter(({ group: { values } }) => !values.auto_failback && (values.preferred_owners?.length ?? 0) > 0)
+    .filter(({ run }) => run.verdicts.some(({ passed }) => !passed))
+    .map(({ group }): Remedy => ({
+      title: `Turn on failback for ${group.name}`,
+      cost: 'setting',
+      price: 'The move back is a second outage, unless it is a live migration.',
+      edits: withValues(group, { auto_failback: 'true' }),
+    }));
+  return aloneAndTogether('enabled failback', changes);
+};
+
 /** Lets a resource restart, and its group fail over, if its policy does nothing after a failure. */
 export const enableRestart: RemedyKind = ({ affectedWithGuests }) => {
   const changes = affectedWithGuests

@@ -90,7 +90,8 @@ export function labelOfPart(part: OutagePart, details?: PartDetails): string {
   const { why, member } = part;
   if (why === 'detection' && details?.waitsForWitness)
     return details.waitsForHeartbeats ? 'detection and witness arbitration' : 'witness arbitration';
-  const label = isCommon(why) ? commonLabels[why] : `${member.name} ${predicateOf(part, why, details)}`;
+  const state = isCommon(why) ? commonLabels[why] : `${member.name} ${predicateOf(part, why, details)}`;
+  const label = details?.missingVotes.length ? `${state} without ${formatSome(details.missingVotes, 2)}` : state;
   return details?.awaitedAction ? `${label} until “${details.awaitedAction.text}”` : label;
 }
 

@@ -1,11 +1,13 @@
-/** What a run assumes in favor of some virtual machines. Its result always shows this, and keeps its mark. */
+/** What a run assumes in favor of some roles. Its result always shows this, and keeps its mark. */
 import { machinesStartingLate, startAttempts_ms } from '../../analysis/result/late-starts';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import { domainControllersOf } from '../../model/needs/needs';
 import { machinesWithoutHost, lacksHost } from '../../model/unclustered';
 import type { Run } from '../../run/trace';
+import { distinct } from '../../util/arrays';
 import { formatSome } from '../../util/text';
+import { reliesOn } from '../timeline/event-facts';
 
 function describeLateStarts(run: Run): readonly string[] {
   const names = machinesStartingLate(run);
@@ -28,6 +30,18 @@ function describeMissingHosts(cluster: Cluster): readonly string[] {
   ];
 }
 
+/** With the vote of the witness, the nodes that were removed would have kept quorum in place of the others. */
+function describeWitnessRace({ events }: Run): readonly string[] {
+  const losers = events
+    .filter((event) => event.code === 'removed' && reliesOn(event, 'witness-race'))
+    .filter(({ details }) => (details?.present ?? 0) + 1 === details?.needed);
+  if (losers.length === 0) return [];
+  const names = formatSome(distinct(losers.map(({ subject }) => subject.name)));
+  return [
+    `Both sides reach the witness, so either could keep quorum. This run assumes that the side of ${names} loses.`,
+  ];
+}
+
 export function caveatsOfRun(cluster: Cluster, run: Run): readonly string[] {
-  return [...describeLateStarts(run), ...describeMissingHosts(cluster)];
+  return [...describeWitnessRace(run), ...describeLateStarts(run), ...describeMissingHosts(cluster)];
 }

@@ -7,12 +7,12 @@ import type { Recovery } from '../../analysis/recovery/recovery';
 import { siteKeepingQuorum } from '../../analysis/result/links';
 import type { Mark } from '../../analysis/result/mark';
 import { movedRoles } from '../../analysis/result/moved';
+import { isClusterStop, missingVotes } from '../../analysis/result/quorum-loss';
 import { runResult, type Affected, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { ResultNote } from '../../protocol/result';
 import { applicationsWithoutHost } from '../../run/applications';
-import { historyOf } from '../../run/history';
 import { lostResourcesOfPartialRole, remainingServicesOf } from '../../run/partial-roles';
 import { endState } from '../../run/state';
 import { downSubjectsOf } from '../../run/status/statuses';
@@ -21,7 +21,6 @@ import type { Run, Subject, TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
 import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatSome, paragraph } from '../../util/text';
-import { isClusterStop } from '../timeline/event-facts';
 import { fittingHeadline } from '../headline-length';
 import { leadWithApplications, type ResultTexts } from './applications';
 import { cautionsOfRun, describeFailedExpectations, maxNotes, type Caution } from './cautions';
@@ -57,24 +56,6 @@ function namesOf(affected: readonly Affected[]): string {
   return formatSome(affected.map(({ subject }) => subject.name));
 }
 
-/** Returns the nodes and the witness whose votes the cluster lacked when it stopped. */
-function missingVotes(cluster: Cluster, run: Run, stop: TraceEvent): readonly string[] {
-  const state = historyOf(run).at(stop.id - 1);
-  const isGone = (name: string): boolean =>
-    state.get('node', name, 'state') === 'down' || state.get('node', name, 'present') === false;
-  // Dynamic quorum has taken the votes of nodes that left earlier.
-  const hasVote = (name: string): boolean => state.get('node', name, 'votes') !== 0;
-  const nodes = cluster.nodes.all.filter(
-    ({ name, values }) => values.node_weight !== 0 && hasVote(name) && isGone(name),
-  );
-  const witness = cluster.quorum?.values.witness?.text;
-  const isWitnessGone =
-    witness !== undefined &&
-    state.get('witness', witness, 'state') === 'failed' &&
-    state.get('witness', witness, 'votes') !== 0;
-  return [...(isWitnessGone ? ['the witness'] : []), ...nodes.map(({ name }) => name)];
-}
-
 const domainRules: ReadonlySet<unknown> = new Set<RuleId>(['needs-domain', 'witness-needs-domain']);
 
 /** Describes the event at which the cluster lost quorum. `down` says what is down with it; it can be empty. */
@@ -85,9 +66,8 @@ function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down: string
   const lacksDomain = run.events.some(
     ({ id, kind, details }) => id > stop.id && kind === 'node' && domainRules.has(details?.rule),
   );
-  const wouldSuffice = !isCounted || present + missing.length >= needed;
   const sentences = [
-    missing.length > 0 && wouldSuffice
+    missing.length > 0
       ? `Without the ${missing.length === 1 ? 'vote' : 'votes'} of ${formatSome(missing)}, it has no quorum`
       : 'The nodes cannot communicate, and no partition has enough votes',
     ...(lacksDomain ? ['It cannot form again without a domain controller'] : []),

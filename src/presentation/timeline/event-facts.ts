@@ -1,5 +1,6 @@
 /** Which fact an event adds to the account of a run. Most events add none: they are the single steps of a stop or a start. */
 
+import { isClusterStop } from '../../analysis/result/quorum-loss';
 import { eventOf, type Run, type TraceEvent } from '../../run/trace';
 import type { EventCode } from '../../run/event-codes';
 import type { RuleId } from '../../simulation/rules';
@@ -57,11 +58,6 @@ export type EventFactKind = keyof typeof phaseOfFact;
 /** Whether an event gives a role another owner. */
 export function isOwnerChange({ kind, changes }: TraceEvent): boolean {
   return kind === 'group' && changes.some(({ property, after }) => property === 'owner' && after !== null);
-}
-
-/** Whether an event reports that the host cluster has lost quorum. */
-export function isClusterStop({ kind, subject, to }: TraceEvent): boolean {
-  return kind === 'quorum' && subject.kind === 'cluster' && to === 'stopped';
 }
 
 export function reliesOn({ details }: TraceEvent, ...rules: readonly RuleId[]): boolean {
@@ -177,7 +173,7 @@ export function factKindOf({ events }: Pick<Run, 'events'>, event: TraceEvent): 
 }
 
 export type WaitKind =
-  'resiliency' | 'restart' | 'quarantine' | 'takeover' | 'preferredOwner' | 'reconnect' | 'retryPeriod' | 'poolRepair';
+  'resiliency' | 'restart' | 'quarantine' | 'takeover' | 'preferredOwner' | 'retryPeriod' | 'poolRepair';
 
 /** Returns the wait that an event ends, if it ends one. The cause of the event has begun that wait. */
 export function waitEndedBy({ events }: Pick<Run, 'events'>, event: TraceEvent): WaitKind | undefined {
@@ -186,7 +182,6 @@ export function waitEndedBy({ events }: Pick<Run, 'events'>, event: TraceEvent):
   if (cause.details?.resiliency_period_ms !== undefined) return 'resiliency';
   if (cause.to === 'quarantined') return 'quarantine';
   if (cause.code === 'waits_for_owner' && cause.subject.cluster === undefined) return 'preferredOwner';
-  if (cause.code === 'cut_off' && event.code === 'reachable') return 'reconnect';
   if (reliesOn(cause, 'replica-takeover')) return 'takeover';
   if (reliesOn(event, 'retry-series')) return 'retryPeriod';
   const fact = factKindOf({ events }, event);

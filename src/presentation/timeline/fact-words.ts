@@ -285,6 +285,7 @@ const wordings: Readonly<Record<FactKind, Describe>> = {
   booted: (facts) => say(facts, 'has started', 'have started'),
   restored: (facts) => say(facts, 'is restored', 'are restored') + onNodes(facts),
   resumed: (facts) => say(facts, 'resumes', 'resume'),
+  reconnected: (facts) => `Clients have found the new address of ${who(facts)}`,
   available: (facts) => say(facts, 'is available again', 'are available again'),
 
   resiliency: (facts) =>
@@ -293,7 +294,6 @@ const wordings: Readonly<Record<FactKind, Describe>> = {
   quarantine: (facts) => say(facts, 'stays in quarantine', 'stay in quarantine'),
   takeover: (facts) => describeReplicas(facts, 'is taking over', 'are taking over'),
   preferredOwner: (facts) => say(facts, 'waits for its preferred owner', 'wait for their preferred owners'),
-  reconnect: (facts) => `Clients still look for ${who(facts)} at the old address`,
   retryPeriod: (facts) => `The cluster waits for the retry period of ${who(facts)}`,
   poolRepair: (facts) =>
     facts[0].event.code === 'rebuilding'

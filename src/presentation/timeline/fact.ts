@@ -15,6 +15,7 @@ export type OutageFactKind =
   | 'booted'
   | 'restored'
   | 'resumed'
+  | 'reconnected'
   | 'available';
 
 export type FactKind =

@@ -87,6 +87,7 @@ export function obstacleToPlacement(decision: TraceEvent): string {
 
 type Predicate = readonly [singular: string, plural: string];
 
+const unreachable: Predicate = ['is out of contact', 'are out of contact'];
 const outdatedReplica: Predicate = ['has an outdated replica', 'have outdated replicas'];
 const manualReplica: Predicate = [
   'has a replica that cannot take over by itself',
@@ -94,6 +95,8 @@ const manualReplica: Predicate = [
 ];
 
 function predicateOf(cluster: Cluster, run: Run, decision: TraceEvent, candidate: Candidate): Predicate {
+  // It can also be the owner that is cut off.
+  if (candidate.rejected_by === 'isolated') return unreachable;
   if (!isHeldByReplica(cluster, decision, candidate)) return rejectionTexts[candidate.rejected_by ?? 'ranked_lower'];
   const statuses = statusesAt(cluster, run, decision.id);
   const isOutdated = findGroup(cluster, decision.subject.name.toLowerCase())?.resources.some(

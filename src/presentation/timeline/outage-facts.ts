@@ -47,7 +47,8 @@ function kindOfLoss({ subject }: Outage, event: TraceEvent, statuses: Statuses):
   return (status && lossesByState[status.reason]) ?? 'down';
 }
 
-function kindOfReturn({ events }: Run, { subject }: Outage, event: TraceEvent): OutageFactKind {
+function kindOfReturn({ events }: Run, { subject, waits }: Outage, event: TraceEvent): OutageFactKind {
+  if (waits.at(-1)?.why === 'reconnect') return 'reconnected';
   if (subject.kind !== 'virtual_machine' && subject.kind !== 'workload') return 'available';
   if (event.code === 'resumed') return 'resumed';
   if (event.code === 'restored' || eventOf(events, event.cause ?? 0)?.code === 'restoring') return 'restored';

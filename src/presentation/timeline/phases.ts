@@ -143,7 +143,8 @@ class EpisodeDivider {
     const isShort = end.time_ms - (run.events[end.id - 2]?.time_ms ?? 0) < minWait_ms;
     const isRetry = futileRetries(run).has(end.id) || (current.kind === 'retries' && wait === 'retryPeriod');
     const isSameWait = wait === this.#lastWait && this.#latestBeforeOutcome()?.kind === 'waits';
-    if (isShort || isRetry || isSameWait) return false;
+    const hasEffect = instant.some((event) => this.#kindOf(event) !== undefined);
+    if (isShort || isRetry || isSameWait || !hasEffect) return false;
     this.#lastWait = wait;
     this.#begin('waits', end.id);
     return true;

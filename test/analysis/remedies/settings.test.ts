@@ -78,6 +78,7 @@ it.each<readonly [string, Parts, readonly string[]]>([
   ['a failback', { role: failsBack, steps: repaired }, ['Turn off failback for Mail']],
   ['a failback in a window', { role: `${failsBack}  failback_window_start = 1  failback_window_end = 5`, steps: repaired }, ['Turn off failback for Mail']],
   ['a failback that is expected', { role: failsBack, steps: `${repaired}; expect Mail online on A` }, []],
+  ['a failback that is missing', { role: 'preferred_owners = [A]', steps: `${repaired}; expect Mail online on A` }, ['Turn on failback for Mail']],
   ['a failback that takes less than a quarter', { role: failsBack, steps: `${repaired}; at 2h offline group Mail; at 3h online group Mail` }, []],
   ['a failback in a guest cluster', { more: guests('preferred_owners = [G1]  auto_failback = true'), steps: 'at 0s crash virtual_machine G1' }, ['Turn off failback for DB']],
   ['a used failover threshold', { steps: drill('Store', 'A', 'B') }, ['Allow Mail to fail over 5 times per failover period']],

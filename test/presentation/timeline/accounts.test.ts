@@ -39,6 +39,19 @@ scenario "Two restarts overlap" {
   at 1m restart node N3
 }`;
 
+const sites = `cluster Metro { version = "2022"  quorum { witness = "account" } }
+site East  site West
+node E1 { site = East  memory = 32GB }  node E2 { site = East  memory = 32GB }  node W1 { site = West  memory = 32GB }
+network LE { subnet = "10.1.0.0/24"  site = East }  network LW { subnet = "10.2.0.0/24"  site = West }
+group App { owner = E1  virtual_machine App { memory = 2GB } }
+group Sales {
+  owner = W1
+  ip_address IP1 { address = "10.1.0.20" }  ip_address IP2 { address = "10.2.0.20" }
+  network_name Name { depends_on = IP1 or IP2  reconnect_time = 20m }
+}
+scenario "A name moves to another subnet" { at 0s fail network LW }
+scenario "The majority is lost" { at 0s fail site East }`;
+
 function accountsOf(name: string, cluster: Cluster): readonly string[] {
   return cluster.scenarios.all.flatMap((scenario) => {
     const account = runAccount(cluster, simulate(cluster, inputOfScenario(scenario)));
@@ -56,6 +69,7 @@ it('tells what happens in each scenario', async () => {
     ...examples.flatMap((name) => accountsOf(name, example(name))),
     ...accountsOf('Hyper-V', clusterOf(hyperV)),
     ...accountsOf('SQL Server', clusterOf(sql)),
+    ...accountsOf('Two sites', clusterOf(sites)),
   ];
   await expect(lines.join('\n')).toMatchFileSnapshot('accounts.txt');
 });
