@@ -68,7 +68,7 @@ export function describeObstacle([{ reason, event }, ...others]: AlikeFacts): st
   const { needed_mb, free_mb } = event.details ?? {};
   const isOne = others.every((other) => other.event.subject.name === event.subject.name && other.node === event.node);
   if (isOne && needed_mb !== undefined && free_mb !== undefined)
-    return `it needs ${formatMemory(needed_mb)}, and ${formatMemory(Math.max(0, free_mb))} are free`;
+    return `it needs ${formatMemory(needed_mb)}, and ${formatMemory(Math.max(0, free_mb))} is free`;
   const word = reason ?? event.details?.reason ?? '';
   return Object.hasOwn(obstacleTexts, word) ? obstacleTexts[word] : undefined;
 }

@@ -246,7 +246,7 @@ group FS { owner = HV-01  physical_disk D { possible_owners = [HV-01, HV-02] }  
     const cluster = clusterOf([headOf({ nodes: 3, version: '2022' }), ...machines].join('\n'));
     const [step] = runToEnd(planMaintenance(cluster, { order: ['HV-01'], update_ms })).steps;
     expect(step?.risk && describeRisk(step.risk, 'VM')).toBe(
-      'If HV-03 fails meanwhile, 2 VMs stay down: no node has enough free memory; HV-02 must not fail either',
+      'If HV-03 fails meanwhile, 2 VMs stay down: no node has enough free memory (VM2 needs 14.1 GB, and at most 9.9 GB is free); HV-02 must not fail either',
     );
   });
 

@@ -233,7 +233,7 @@ describe('reconnect_time', () => {
   it('is one part of the downtime in a guest cluster, although a member returns meanwhile', () => {
     const { results } = targetsVerdictOf(guestListener('reconnect_time = 20m'));
     const ends = results.map(({ downtime }) => downtime.option.parts.at(-1));
-    expect(ends).toContainEqual({ kind: 'reconnect', ms: 20 * 60_000 });
+    expect(ends.map((part) => [part?.kind, part?.ms])).toContainEqual(['reconnect', 20 * 60_000]);
     expect(ends.filter((part) => part?.kind === 'reconnect' && part.ms !== 20 * 60_000)).toEqual([]);
   });
 

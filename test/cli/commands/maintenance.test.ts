@@ -75,7 +75,7 @@ describe('hacluster maintenance', () => {
     const third = 'node "C" { memory = 32GB }\n';
     const { stdout } = await run(['maintenance', put(folder, 'full.hacluster', full + other + third)]);
     expect(stdout).toMatch(
-      /^For 1 h 8 min, while A 1, B or C is updated, a second failure would keep roles down\. If B fails during the maintenance of A 1, 1 virtual machine stays down: no node has enough free memory; C must not fail either\.$/m,
+      /^For 1 h 8 min, while A 1, B or C is updated, a second failure would keep roles down\. If B fails during the maintenance of A 1, 1 virtual machine stays down: no node has enough free memory \(VM 2 needs 20\.1 GB, and at most 9\.9 GB is free\); C must not fail either\.$/m,
     );
   });
 
