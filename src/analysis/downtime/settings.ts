@@ -65,7 +65,7 @@ export function usesSavedState({ member, wait, events }: PeriodInRun): boolean {
   return events.some(({ code, subject }) => subject.name === member.name && codes.includes(code));
 }
 
-const nearestFirst = ['same_subnet', 'cross_subnet', 'cross_site'] as const;
+const nearestFirst = ['same_subnet', 'cross_subnet', 'cross_site'];
 
 /** The pair of nodes with the fastest heartbeat notices a loss first. */
 function heartbeatSettings(period: PeriodInRun): readonly Setting[] {
