@@ -271,6 +271,7 @@ describe('the first failover of a new user', function () {
 
   it('ends with the result, in a panel of any width', async () => {
     const { page } = window();
+    await goToPhase(diagram(), 'Fails over');
     await goToPhase(diagram(), 'Available');
     await headline(diagram(), 'All roles are back');
     for (const width of widths) {

@@ -46,7 +46,7 @@ describe('a run with the keyboard alone', () => {
     await command('HA Cluster: Show Resource Dependencies');
     await drawn(window().page, 'dependencies');
     await command('HA Cluster: Simulate Failover');
-    await choose('SQL-NODE-01 fails');
+    await choose('SQL-NODE-01 fails', 'SQL-NODE-01 loses power');
     await step('F10', 'heartbeats');
     await step('F10', 'over to');
     await step('F10', 'online');
@@ -56,7 +56,7 @@ describe('a run with the keyboard alone', () => {
 
   it('takes a second fault, and a branch instead of it', async () => {
     await command('HA Cluster: Inject Failure…');
-    await choose('SQL-NODE-02 fails');
+    await choose('SQL-NODE-02 fails', 'SQL-NODE-02 loses power');
     await step('Control+F10', 'over to');
     await command('HA Cluster: Branch Here');
     await window()

@@ -22,7 +22,6 @@ describe('the recovery from a lost site', () => {
     await frame.locator('.headline', { hasText: 'Quorum is forced' }).waitFor();
     await screenshot(page, 'recovery first step');
     await goToPhase(frame, 'forced to fail over');
-    await goToPhase(frame, 'Moves');
     await goToPhase(frame, 'Available');
     await frame.locator('.headline', { hasText: ' to react' }).waitFor();
     await frame.getByRole('button', { name: 'Save Runbook…' }).waitFor();
