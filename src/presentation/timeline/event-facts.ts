@@ -84,7 +84,7 @@ type FindFact = (event: TraceEvent, cause: TraceEvent | undefined) => EventFactK
 
 const factOfNode: FindFact = (event, cause) => {
   const { code, from, to, subject } = event;
-  // A member of a guest cluster is told as a virtual machine.
+  // A member of a guest cluster is reported as a virtual machine.
   if (subject.cluster !== undefined) return undefined;
   if (code === 'lost_power') return 'lostPower';
   if (to === 'isolated' || to === 'quarantined') return to;

@@ -36,7 +36,7 @@ export type MoveReason = 'failover' | 'failback' | 'balancing' | 'lost_network' 
 export interface Fact {
   readonly kind: FactKind;
   readonly subject: Subject;
-  /** The facts of a phase are told in the order of their steps. */
+  /** The facts of a phase are reported in the order of their steps. */
   readonly step: number;
   /** The event that has its figures. */
   readonly event: TraceEvent;
@@ -46,7 +46,7 @@ export interface Fact {
   readonly reason?: string | undefined;
   /** It is a move without an outage. */
   readonly isLive?: boolean;
-  /** It has happened on the node to which its role has moved in this phase, so it is told after that move. */
+  /** It has happened on the node to which its role has moved in this phase, so it is reported after that move. */
   readonly isAfterMove?: boolean;
 }
 

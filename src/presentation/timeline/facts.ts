@@ -28,7 +28,7 @@ function poolHealth(cluster: Cluster, run: Run, step: number): readonly Fact[] {
   return degraded.filter(({ event }) => event === worst?.event);
 }
 
-/** All waits that end at the same time are told together. */
+/** All waits that end at the same time are reported together. */
 function waitFacts(cluster: Cluster, run: Run, { first, stop, episode }: Phase): readonly Fact[] {
   const time_ms = eventOf(run.events, first)?.time_ms;
   const ends = run.events.slice(first - 1, episode.last).filter((event) => event.time_ms === time_ms);
@@ -42,7 +42,7 @@ function waitFacts(cluster: Cluster, run: Run, { first, stop, episode }: Phase):
   return ends[0]?.code === 'repaired' ? [...waits, ...poolHealth(cluster, run, stop)] : waits;
 }
 
-/** Of a retry that fails again, only the attempt and its nodes are told, and what it does to other roles. */
+/** Of a retry that fails again, only the attempt and its nodes are reported, and what it does to other roles. */
 function eventFacts(cluster: Cluster, run: Run, event: TraceEvent): readonly Fact[] {
   const kind = factKindOf(run, event);
   const mayRefuseAction = kind === 'refused' || kind === 'notPlaced';

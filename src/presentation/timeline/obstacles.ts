@@ -43,7 +43,7 @@ const obstacleTexts: Readonly<Record<string, string>> = {
   timeout: 'the start takes longer than the pending timeout',
 } satisfies Record<StartObstacle, string>;
 
-/** Tells a path that can never work on the node from a file whose disk is unavailable. */
+/** Distinguishes a path that can never work on the node from a file whose disk is unavailable. */
 function obstacleToFile(cluster: Cluster, run: Run, { subject, node = '' }: TraceEvent): StartObstacle {
   const part = structureOf(cluster).resources.get(subject.name.toLowerCase());
   if (!part) return 'file';
@@ -105,7 +105,7 @@ function predicateOf(cluster: Cluster, run: Run, decision: TraceEvent, candidate
   return isOutdated ? outdatedReplica : manualReplica;
 }
 
-/** Says why no node takes some roles. Of several roles, only what holds for all of them is said about a node. */
+/** Says why no node takes some roles. Of several roles, only what holds for all of them is reported about a node. */
 export function describeRejections(cluster: Cluster, run: Run, facts: AlikeFacts): string | undefined {
   const [{ event, subject, reason }, ...others] = facts;
   if (reason === 'threshold') {

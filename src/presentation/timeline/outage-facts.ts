@@ -79,7 +79,7 @@ function abortedStarts(cluster: Cluster, run: Run, events: readonly TraceEvent[]
   });
 }
 
-/** An application follows its members, so it is told after the last event that stops one or brings one back. */
+/** An application follows its members, so it is reported after the last event that stops one or brings one back. */
 function applicationFacts(cluster: Cluster, run: Run, events: readonly TraceEvent[]): readonly Fact[] {
   const [first] = events;
   const last = events.at(-1);

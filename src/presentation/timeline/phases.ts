@@ -172,7 +172,7 @@ class EpisodeDivider {
     if (event.kind === 'resource' && event.to === 'failed') return `${level} resource failure`;
     const decision = this.#decisionAbout(event);
     const trigger = decision && triggerOf(decision);
-    // A role that has waited gets its node when others have made room.
+    // A role that has waited gets its node when others have freed memory.
     return trigger === undefined || trigger === 'start' ? undefined : `${level} ${trigger}`;
   }
 

@@ -60,7 +60,7 @@ function accountsOf(name: string, cluster: Cluster): readonly string[] {
 }
 
 /** Read each changed line of the file as an administrator would. */
-it('tells what happens in each scenario', async () => {
+it('reports what happens in each scenario', async () => {
   const examples = readdirSync(join(import.meta.dirname, '../../../examples'))
     .filter((file) => file.endsWith('.hacluster'))
     .map((file) => file.replace('.hacluster', ''))
