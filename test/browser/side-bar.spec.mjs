@@ -10,7 +10,7 @@ import { drawn, headline, shape } from './driver/diagram.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { addToSection, clickMenuItem, fromContextMenu, treeRow } from './driver/side-bar.mjs';
 import { setTheme } from './driver/theme.mjs';
-import { until } from './driver/until.mjs';
+import { repeatUntil, until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -122,6 +122,7 @@ describe('the side bar, with the mouse', () => {
     await panel(page).locator('.phases', { hasText: 'HV-01 is repaired' }).waitFor();
     await treeRow(page, 'HV-01', 'up · 0 roles').waitFor();
     await panel(page).getByRole('button', { name: 'End the simulation' }).click();
+    await page.locator('.sidebar .pane-header', { hasText: 'Verdicts' }).waitFor();
     // This click can arrive while the rows are refreshed.
     await treeRow(page, 'VM-02').click();
     await propertiesView(page).getByText('VM-02').first().waitFor();
@@ -243,8 +244,11 @@ describe('the side bar, with the text editor closed', () => {
 
   it('keeps the verdicts on the screen when a selection scrolls the tree', async () => {
     const { page } = window();
-    await shape(panel(page), 'disk:CSV1').click();
-    await treeRow(page, 'CSV1').and(page.locator('.selected')).waitFor();
+    // The diagram can still be drawn again for the new size of the window.
+    await repeatUntil(
+      () => shape(panel(page), 'disk:CSV1').click(),
+      treeRow(page, 'CSV1').and(page.locator('.selected')),
+    );
     await treeRow(page, 'VM-01').waitFor({ state: 'detached' });
     await treeRow(page, 'Survives any one node').waitFor();
   });
