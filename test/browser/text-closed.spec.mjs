@@ -9,7 +9,7 @@ import { openFile } from './driver/editor.mjs';
 import { panel, propertiesView } from './driver/panel.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { addToSection, fromContextMenu, treeRow } from './driver/side-bar.mjs';
-import { until } from './driver/until.mjs';
+import { repeatUntil, until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
 const name = 'node-in-reserve.hacluster';
@@ -124,7 +124,10 @@ describe('a design whose text is closed', () => {
     await setMemory('900 GB');
     await treeRow(page, 'Needs more memory').waitFor();
     await treeRow(page, 'Till', 'cannot start').hover();
-    await treeRow(page, 'Till').getByRole('button', { name: 'Fix…' }).click();
+    await repeatUntil(
+      (wait) => treeRow(page, 'Till').getByRole('button', { name: 'Fix…' }).click(wait),
+      page.locator('.quick-input-list').getByText('Reduce Till to').first(),
+    );
     await pick(page, 'Reduce Till to');
     await treeRow(page, 'Till', 'online').waitFor();
     await fromContextMenu(page, treeRow(page, 'Till'), 'Delete');
