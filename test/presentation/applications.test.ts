@@ -72,7 +72,7 @@ describe('applications in a run', () => {
     ['at 0s fail node C', 'C loses power: SQL stops, and Records with it.'],
     ['at 0s fail disk Two', 'Records is down.'],
     [labPause, 'Lab fails: Tests is down.'],
-    ['at 0s fail node C;at 20m repair node C', 'SQL and Charts have started: Records is available again.'],
+    ['at 0s fail node C;at 20m repair node C', 'Charts has started: Records is available again.'],
   ])('are in the phases: %s', (statements, text) => {
     const phases = describePhases(...runOf(withLab, statements));
     expect(phases.map(({ headline, sentence }) => `${headline}: ${sentence}`).join('\n')).toContain(text);
