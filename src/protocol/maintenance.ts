@@ -38,6 +38,9 @@ export interface MaintenanceStepView {
   /** The live moves that give the drain its memory, and those that undo them; null if there are none. */
   readonly moveFirst: string | null;
   readonly moveBack: string | null;
+  /** The steps for guest clusters and NLB clusters; null if there are none. */
+  readonly guestsBefore: string | null;
+  readonly guestsAfter: string | null;
   readonly drain: string;
   /** Updates and restart; at least as long as the host takes to start. */
   readonly update: string;

@@ -37,7 +37,7 @@ import {
   saveMachine,
   stopMachine,
 } from './groups/orders';
-import { drainNlbHost } from './guests/nlb-cluster';
+import { drainNlbHost, startNlbHost } from './guests/nlb-cluster';
 import { orderLocalMachine, type LocalOrder } from './machines/unclustered';
 import { failWorkload, repairWorkload } from './resources/health';
 import { record, recordRefusal, type Engine } from './state/engine';
@@ -137,6 +137,7 @@ const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
   'start virtual_machine': ['order', onMachine(bringOnline, 'start')],
   'save virtual_machine': ['order', onMachine(saveMachine, 'save')],
   'drain nlb_host': ['order', onNlbHost(drainNlbHost)],
+  'start nlb_host': ['order', onNlbHost(startNlbHost)],
   'fail workload': ['order', onWorkload(failWorkload)],
   'repair workload': ['order', onWorkload(repairWorkload)],
 };

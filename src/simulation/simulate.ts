@@ -18,6 +18,7 @@ import { possibleInterventions, type Intervention } from './cluster/intervention
 import { nextMoveForMemory, type MoveForMemory } from './cluster/memory-moves';
 import { balancePeriodically } from './cluster/load-balancing';
 import { reactToTask } from './consequences';
+import { mayMove } from './groups/moves';
 import { copiesMissingOnDrives, countMissingDrives, whyPoolRefusesDrain } from './questions/pools';
 import { timings } from './rules';
 import { takeVoteByChance } from './start/other-vote';
@@ -234,6 +235,16 @@ export class StepwiseRun {
     const { engine } = this.#started;
     const group = engine.groups.get(key);
     return group && whyNotDrained(engine, group);
+  }
+
+  /** Checks whether a role could go offline and move to a node now. The nodes of a guest cluster are its members. */
+  mayMove({ key, guestCluster }: Group, node: string): boolean {
+    const host = this.#started.engine;
+    const engine = host.guests.all().find(({ guest }) => guest.key === guestCluster)?.engine ?? host;
+    const group = engine.groups.get(key);
+    const target = engine.nodes.get(node.toLowerCase());
+    if (!group || !target) return false;
+    return mayMove(engine, group, { target, mode: 'quick', failoverMode: 'planned' });
   }
 
   isPoweredOff({ key }: ClusterNode): boolean {

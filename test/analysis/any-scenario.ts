@@ -103,7 +103,7 @@ const reversals: readonly (readonly [action: RegExp, reversal: string])[] = [
   [/^(?:isolate|crash cluster_service on)/, 'rejoin'],
   [/^pause/, 'resume'],
   [/^drain (node .*)/, 'resume $1 failback'],
-  [/^(?:stop|shutdown|save)/, 'start'],
+  [/^(?:stop|shutdown|save|drain)/, 'start'],
   [/^offline/, 'online'],
 ];
 

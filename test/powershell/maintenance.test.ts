@@ -107,8 +107,8 @@ const cases: readonly (readonly [name: string, design: string, lab: Lab, log: st
   ['stops if an imported one is missing', `${plain}group G { resource AG { type = "${availabilityGroupType}" } }`, { groups: [] }, '', 'no availability group AG.'],
   ['does not believe in a failover', databases, { forgetsFailover: true, answers: ['skip', 'drain', 'synchronized', 'done', 'done', 'stop'] }, "'skip', 'drain', 'synchronized', 'done', 'done', 'stop'", notTold],
   ['waits for an availability group in guests', guests('medium', guestDatabases), {}, `${updated('A', synchronized)}, ${updated('B', synchronized)}, 'synchronized'`],
-  ['waits for interrupted guests to join first', guests('low', guestDatabases), {}, `${updated('A', synchronized)}, 'up', ${updated('B', synchronized)}, 'up', 'synchronized'`],
-  ['waits for interrupted members of an NLB cluster', guests('low', 'nlb_cluster Web { members = [S1, S2] }'), {}, `${updated('A')}, 'up', ${updated('B')}, 'up'`],
+  ['waits for interrupted guests to join first', guests('low', guestDatabases), {}, `${updated('A', failedOver)}, 'up', ${updated('B', failedOver)}, 'up', 'synchronized'`],
+  ['waits for interrupted members of an NLB cluster', guests('low', 'nlb_cluster Web { members = [S1, S2] }'), {}, `${updated('A', "'done', ")}, 'done', 'up', ${updated('B', "'done', ")}, 'done', 'up'`],
   ['keeps names as text', databases.replaceAll('Sales', `"${odd}"`).replaceAll(/\bA\b/g, `"A${odd}"`), {}, `${updated('B', synchronized)}, ${updated(`A${odd}`, failedOver)}, 'synchronized'`],
 
   ['waits for the repair of a pool', pool, { storage: 'pool' }, repaired],

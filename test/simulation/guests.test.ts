@@ -268,6 +268,14 @@ describe('an NLB cluster', () => {
     ['one crashed and booting', ['0s crash virtual_machine A'], 'serving', 2, 60_000],
     ['one crashed and back', ['0s crash virtual_machine A'], 'serving', 3],
     ['one drained', ['0s drain nlb_host A'], 'serving', 2],
+    ['one drained and started', ['0s drain nlb_host A', '1m start nlb_host A'], 'serving', 3],
+    ['one started during its drain', ['0s drain nlb_host A', '2s start nlb_host A'], 'serving', 3],
+    [
+      'one started while it is saved',
+      ['0s drain nlb_host A', '1m save virtual_machine A', '5m start nlb_host A', '6m start virtual_machine A'],
+      'serving',
+      2,
+    ],
     ['one drained, while it finishes', ['0s drain nlb_host A'], 'serving', 3, 4000],
     [
       'one drained and started again',

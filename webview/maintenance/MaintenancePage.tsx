@@ -159,6 +159,16 @@ function Moves({ label, text }: { label: string; text: string | null }): VNode |
   );
 }
 
+function GuestSteps({ text }: { text: string | null }): VNode | null {
+  if (text === null) return null;
+  return (
+    <>
+      <dt>Guests</dt>
+      <dd>{text}</dd>
+    </>
+  );
+}
+
 function Saving({ text }: { text: string | null }): VNode | null {
   if (text === null) return null;
   return (
@@ -212,6 +222,7 @@ function Step({ step, index, order, catchUp, act, reorder }: StepProps): VNode {
         </IconButton>
       </header>
       <dl>
+        <GuestSteps text={step.guestsBefore} />
         <Off label="Stop first" list={step.stopFirst} why="memory needed for the drain" />
         {step.failovers !== null && [<dt key="failover">Fail over first</dt>, <dd key="groups">{step.failovers}</dd>]}
         <Moves label="Move first" text={step.moveFirst} />
@@ -258,6 +269,7 @@ function Step({ step, index, order, catchUp, act, reorder }: StepProps): VNode {
             <span>{repair}</span>
           </dd>,
         ]}
+        <GuestSteps text={step.guestsAfter} />
       </dl>
       {risk !== null && (
         <p class="risk">

@@ -170,7 +170,10 @@ function reasonInPlan(
   const isStuck = step !== undefined && [...step.stuck, ...step.stuckRoles].includes(name);
   // A virtual machine that starts late can be shut down with its host before it has booted.
   if (began === null && !(group && isStuck && (to_ms ?? Infinity) > step.drained_ms)) return 'not_running';
-  if (!group && !machine) return waits.some(({ members }) => members?.length) ? 'member' : 'other';
+  if (!group && !machine) {
+    if (waits.some(({ members }) => members?.length)) return 'member';
+    if (waits[0]?.why !== 'moving') return 'other';
+  }
   if (!group && isStuck) return 'stuck';
   const moves = group && startingMachines(group).some(hasDevices) ? 'device' : machine ? 'saved' : 'moved';
   const reasons = waits.map(({ why, from_ms: time_ms }) => {

@@ -4,6 +4,7 @@
  */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
+import { membersOf } from '../../model/guest-clusters';
 import { availabilityGroupOf, hasAvailabilityGroup } from '../../model/replicas';
 import { machinesWithoutHost } from '../../model/unclustered';
 import { hasLiveMigration } from '../../model/workgroup';
@@ -21,6 +22,13 @@ import { placementSnapshot, type PlacementSnapshot } from '../placement/snapshot
 import type { Progress } from '../progress';
 import { driveRiskOf, type DriveRisk } from './drive-failure';
 import {
+  interruptsMachine,
+  performGuestSteps,
+  prepareGuests,
+  type ClusterOfGuests,
+  type GuestSteps,
+} from './guest-steps';
+import {
   breakdownsIn,
   interruptionsIn,
   waitingFor,
@@ -28,6 +36,7 @@ import {
   type InterruptionReason,
   type PlannedOutage,
 } from './interruptions';
+import { subjectsDownLonger } from './longer-outages';
 import { missingMb, proposeMoves } from './memory-moves';
 import { missedRtosIn, type MissedRto } from './missed-targets';
 import { savePeriodsIn, saveTimeBetween, type SaveTime } from './save-time';
@@ -35,6 +44,9 @@ import { SecondFailures, isUnacceptable, type StepRisks } from './second-failure
 import {
   bringHostBack,
   machineNames,
+  movesOf,
+  nextActionTime,
+  roundUp,
   takeHostDown,
   tryRefusedDrain,
   type DrainedHost,
@@ -62,8 +74,12 @@ interface MemoryShortage {
   readonly movesHelp?: boolean;
 }
 
-export interface MaintenanceStep extends HostUpdate, StepRisks {
+interface PlannedUpdate extends HostUpdate {
   readonly shortage: MemoryShortage | undefined;
+  readonly guestSteps: GuestSteps;
+}
+
+export interface MaintenanceStep extends PlannedUpdate, StepRisks {
   readonly driveRisk: DriveRisk | undefined;
   /** What is saved and restored until the host is off, and after it is resumed. */
   readonly savingInDrain: SaveTime | undefined;
@@ -270,7 +286,7 @@ export interface MaintenanceRun extends Pick<
   'isPossible' | 'orderedBy' | 'interrupted' | 'breakdowns' | 'refusedDrains'
 > {
   readonly run: Run;
-  readonly updates: readonly (HostUpdate & Pick<MaintenanceStep, 'shortage'>)[];
+  readonly updates: readonly PlannedUpdate[];
 }
 
 /** Live migration needs the domain. A controller that does not fit on its owner first has to start elsewhere. */
@@ -283,29 +299,47 @@ function runUntilDomain({ cluster, atRest }: FailureSimulator): StepwiseRun {
   return run;
 }
 
-/** Updates one host after another in one run. This is the first half of the progress of a plan. */
-export function* simulateMaintenance(
+/** Performs the steps for guests when a host is back, and extends its update by their time. */
+function withGuestsBack(run: StepwiseRun, update: PlannedUpdate): PlannedUpdate {
+  if (update.guestSteps.after.length === 0) return update;
+  performGuestSteps(run, update.guestSteps.after);
+  const to_ms = roundUp(run.now_ms);
+  const hasRepair = update.returned_ms < update.to_ms;
+  return { ...update, to_ms, returned_ms: hasRepair ? update.returned_ms : to_ms };
+}
+
+/** Updates one host after another in one run. `guests` are prepared for what the updates in `plain` have interrupted. */
+function* updateHosts(
   cluster: Cluster,
   { order, update_ms, moveFirst = false }: MaintenanceRequest,
-  simulator = new FailureSimulator(cluster),
+  simulator: FailureSimulator,
+  guests: readonly ClusterOfGuests[] = [],
+  plain: readonly HostUpdate[] = [],
 ): Generator<Progress, MaintenanceRun, undefined> {
   const start = stateAtStart(simulator.atRest.run);
   const { hosts, orderedBy } = hostsInOrder(cluster, order, start);
   const total = 2 * hosts.length;
 
-  const updates: (HostUpdate & Pick<MaintenanceStep, 'shortage'>)[] = [];
+  const updates: PlannedUpdate[] = [];
   const refusedDrains: RefusedDrain[] = [];
   let running = runUntilDomain(simulator);
   for (const host of hosts) {
-    yield { done: updates.length, total };
+    yield { done: Math.max(updates.length, plain.length), total };
     const refused = tryRefusedDrain(running, host);
     if (refused) {
       refusedDrains.push(refused);
       continue;
     }
+    const from_ms = nextActionTime(running);
+    const firstEvent = running.events.length;
+    const guestSteps = prepareGuests(cluster, running, host, guests, plain);
+    const ahead = machineNames(guestSteps.before.flatMap((step) => (step.action === 'move_member' ? step.group : [])));
+    const movesAhead = movesOf(cluster, running.state, running.events.slice(firstEvent), host, ahead);
     const { run: continued, drained, shortage } = takeDownGently(cluster, running, host, moveFirst);
     running = continued;
-    updates.push({ ...bringHostBack(cluster, running, host, drained, update_ms), shortage });
+    const departure = { ...drained, from_ms, moves: [...movesAhead, ...drained.moves] };
+    const update = bringHostBack(cluster, running, host, departure, update_ms);
+    updates.push(withGuestsBack(running, { ...update, shortage, guestSteps }));
   }
   const run = running.finish();
   const breakdowns = breakdownsIn(cluster, run, updates);
@@ -316,6 +350,30 @@ export function* simulateMaintenance(
     interrupted.some(preventsPlan);
   const isPossible = !hasObstacle && updates.every(({ stuck, stuckRoles }) => stuck.length + stuckRoles.length === 0);
   return { isPossible, orderedBy, interrupted, breakdowns, refusedDrains, run, updates };
+}
+
+/**
+ * Simulates a plan, which is the first half of its progress. If it interrupts members of guest clusters or NLB clusters, it is
+ * simulated again with steps for these clusters. The steps are only kept if they make no outage longer.
+ */
+export function* simulateMaintenance(
+  cluster: Cluster,
+  request: MaintenanceRequest,
+  simulator = new FailureSimulator(cluster),
+): Generator<Progress, MaintenanceRun, undefined> {
+  const plain = yield* updateHosts(cluster, request, simulator);
+  let guests = [...cluster.guestClusters.all, ...cluster.nlbClusters.all].filter((guest) =>
+    membersOf(cluster, guest).some((member) => plain.updates.some((update) => interruptsMachine(update, member))),
+  );
+  while (guests.length > 0) {
+    const prepared = yield* updateHosts(cluster, request, simulator, guests, plain.updates);
+    const longer = subjectsDownLonger(prepared.run, plain.run);
+    if (longer.length === 0 && (prepared.isPossible || !plain.isPossible)) return prepared;
+    const unharmed = guests.filter(({ name }) => !longer.some((subject) => (subject.cluster ?? subject.name) === name));
+    if (unharmed.length === guests.length) break;
+    guests = unharmed;
+  }
+  return plain;
 }
 
 /** Plans the maintenance of hosts. The progress counts each host twice: for its step, and for second failures during it. */

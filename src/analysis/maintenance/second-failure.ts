@@ -208,6 +208,11 @@ export class SecondFailures {
     const isAnyDown = this.run.outages.some(
       (outage) => !isOfApplication(outage) && outage.from_ms <= time_ms && (outage.to_ms ?? Infinity) > time_ms,
     );
+    // The proof does not know that a running member of an NLB cluster can be drained.
+    const lastOfNlb = this.run.input.actions.findLast(
+      (action) => action.time_ms < time_ms && ['drain nlb_host', 'start nlb_host'].includes(action.phrase.form),
+    );
+    if (lastOfNlb?.phrase.form === 'drain nlb_host') return undefined;
     return isAnyDown ? undefined : SurvivalProof.inState(this.simulator, this.#stateBefore(time_ms), away);
   }
 

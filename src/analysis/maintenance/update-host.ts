@@ -88,7 +88,7 @@ function actionAt(time_ms: number, text: string): TimedAction {
   return { time_ms, phrase: action, text, place: undefined };
 }
 
-function roundUp(time_ms: number): number {
+export function roundUp(time_ms: number): number {
   return Math.ceil(time_ms / second_ms) * second_ms;
 }
 
@@ -97,12 +97,12 @@ function nextSecond(time_ms: number): number {
   return roundUp(time_ms + 1);
 }
 
-function nextActionTime(run: StepwiseRun): number {
+export function nextActionTime(run: StepwiseRun): number {
   return run.actions.length === 0 && run.now_ms === 0 ? 0 : nextSecond(run.now_ms);
 }
 
 /** Performs actions together, as soon as possible. */
-function perform(run: StepwiseRun, texts: readonly string[]): void {
+export function perform(run: StepwiseRun, texts: readonly string[]): void {
   const time_ms = nextActionTime(run);
   run.perform(texts.map((text) => actionAt(time_ms, text)));
 }
@@ -112,7 +112,7 @@ export function machineNames(groups: readonly Group[]): readonly string[] {
   return groups.flatMap(machinesOf).map(({ name }) => name);
 }
 
-function ownerOf(state: ClusterState, { name }: Group): string {
+export function ownerOf(state: ClusterState, { name }: Group): string {
   return String(state.get('group', name, 'owner') ?? '');
 }
 
@@ -168,7 +168,7 @@ function preemptedIn({ groups }: Cluster, events: readonly TraceEvent[]): readon
 }
 
 /** Returns the moves of those virtual machines that now run on another host, or are starting there. */
-function movesOf(
+export function movesOf(
   { groups, virtualMachines }: Cluster,
   state: ClusterState,
   events: readonly TraceEvent[],

@@ -1,5 +1,6 @@
 /** `hacluster maintenance`: plans updates of all nodes. */
 import { blamedReason } from '../../analysis/failures/losses';
+import type { GuestStep } from '../../analysis/maintenance/guest-steps';
 import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
 import {
   planMaintenance,
@@ -44,8 +45,13 @@ function moveReport({ machine, to, mode, ms }: MaintenanceMove): object {
   return { vm: machine, to, mode, ms };
 }
 
+function guestStepReport(step: GuestStep): object {
+  const { action } = step;
+  return 'member' in step ? { action, vm: step.member } : { action, group: step.group.name, to: step.to };
+}
+
 function stepReport(step: MaintenanceStep): object {
-  const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, risk, driveRisk } = step;
+  const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, risk, driveRisk, guestSteps } = step;
   return {
     host,
     from_ms,
@@ -61,6 +67,9 @@ function stepReport(step: MaintenanceStep): object {
     preempted: machineNames(step.preempted),
     stopped_first: step.stoppedFirst.map(({ name }) => name),
     moved_first: step.memoryMoves.map(({ group, from, to }) => ({ group: group.name, from: from.name, to: to.name })),
+    ...(guestSteps.before.length > 0 && {
+      guest_steps: { before: guestSteps.before.map(guestStepReport), after: guestSteps.after.map(guestStepReport) },
+    }),
     reserve: risk === undefined,
     risk: risk ? riskJson(risk) : null,
     ...(driveRisk && { drive_risk: { volumes: driveRisk.volumes, hosts: driveRisk.nodes } }),

@@ -1,4 +1,5 @@
 /** A maintenance plan as a PowerShell script that does the actions of its run, and waits for the administrator between them. */
+import type { GuestStep } from '../../analysis/maintenance/guest-steps';
 import type { MemoryMove } from '../../analysis/maintenance/memory-moves';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import type { Version } from '../../language/schema/version';
@@ -6,6 +7,7 @@ import type { Cluster } from '../../model/cluster';
 import { isPool } from '../../model/pools';
 import { availabilityResourcesOf, hasAvailabilityGroup } from '../../model/replicas';
 import { checklistFunctions } from './checklist-functions';
+import { guestInstruction } from './checklist-guests';
 import { firstCommands } from './powershell/preamble';
 import { commentText, indented, literal, previewComment, scriptText } from './powershell/text';
 
@@ -69,6 +71,10 @@ function formatStaying(cluster: Cluster, step: MaintenanceStep): string {
   return [...step.stuck, ...step.stuckRoles.filter((name) => !failedOver.includes(name))].join(', ');
 }
 
+function guestQuestions(cluster: Cluster, steps: readonly GuestStep[]): readonly string[] {
+  return steps.map((step) => `Read-Answer ${literal(guestInstruction(cluster, step))} 'done' | Out-Null`);
+}
+
 function takeDownCommands(cluster: Cluster, step: MaintenanceStep): readonly string[] {
   const { host, stoppedFirst, movedFirst } = step;
   const name = literal(host);
@@ -83,6 +89,7 @@ function takeDownCommands(cluster: Cluster, step: MaintenanceStep): readonly str
     ...(staying ? [`Read-Answer ${literal(accept)} 'accept' | Out-Null`] : []),
     `Wait-Failover ${name}${failoverTargets(cluster, step)}`,
     `Confirm-Ready ${name}`,
+    ...guestQuestions(cluster, step.guestSteps.before),
     ...(stoppedFirst.length > 0 ? ['# This frees memory for the drain:'] : []),
     ...stoppedFirst.map((group) => `Stop-ClusterGroup -Name ${literal(group.name)} | Out-Host`),
     '$roles = @(Get-OnlineRole)',
@@ -126,6 +133,7 @@ function bringBackCommands(cluster: Cluster, plan: Maintenance, step: Maintenanc
     'Wait-Role $roles',
     ...step.movesBack.map(memoryMoveCommand),
     ...(staying ? [`Read-Answer ${literal(`Check that these run again: ${staying}.`)} 'done' | Out-Null`] : []),
+    ...guestQuestions(cluster, step.guestSteps.after),
     ...rejoinQuestions(cluster, plan, step),
     'Wait-Check { Get-Problem } -Seconds 60',
   ];
@@ -133,7 +141,15 @@ function bringBackCommands(cluster: Cluster, plan: Maintenance, step: Maintenanc
 
 function hostCommands(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): readonly string[] {
   const host = commentText(step.host);
-  if (cluster.version === '2008') return [`# Move the groups off ${host}, install the updates, and restart it.`];
+  if (cluster.version === '2008') {
+    const { before, after } = step.guestSteps;
+    const comment = (guestStep: GuestStep): string => `# ${commentText(guestInstruction(cluster, guestStep))}`;
+    return [
+      ...before.map(comment),
+      `# Move the groups off ${host}, install the updates, and restart it.`,
+      ...after.map(comment),
+    ];
+  }
   return [
     '',
     `# ${host}`,

@@ -207,6 +207,11 @@ const forms = [
     pattern: 'drain nlb_host VIRTUAL_MACHINE',
     doc: 'A member of an NLB cluster finishes its connections and stops.',
   },
+  {
+    id: 'start nlb_host',
+    pattern: 'start nlb_host VIRTUAL_MACHINE',
+    doc: 'A drained member joins its NLB cluster again.',
+  },
   { id: 'online group', pattern: 'online group GROUP', doc: 'An administrator brings the role online.' },
   { id: 'offline group', pattern: 'offline group GROUP', doc: 'An administrator takes the role offline.' },
   { id: 'online resource', pattern: 'online resource RESOURCE', doc: 'An administrator brings the resource online.' },

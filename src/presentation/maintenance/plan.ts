@@ -15,6 +15,7 @@ import { settingLinks } from '../settings';
 import { describeDriveRisk, describeResiliencyAdvice } from './advice';
 import { afterApplications, formatMissedRtos } from './applications';
 import { describePlanCauses } from './causes';
+import { describeGuestSteps } from './guest-steps';
 import { riskLines } from './risks';
 import {
   catchUpLabel,
@@ -107,6 +108,8 @@ function stepView(cluster: Cluster, plan: Maintenance, start: string, step: Main
     savingInReturn: step.savingInReturn ? describeSaving(step.savingInReturn) : null,
     moveFirst: describeMoves(step.memoryMoves) || null,
     moveBack: describeMoves(step.movesBack) || null,
+    guestsBefore: describeGuestSteps(step.guestSteps.before) || null,
+    guestsAfter: describeGuestSteps(step.guestSteps.after) || null,
     failovers: describeFailovers(step) ?? null,
     drain: formatSeconds(drained_ms - from_ms),
     update: formatSeconds(resumed_ms - drained_ms),

@@ -24,6 +24,7 @@ import { questionLines } from '../questions/verdict';
 import { describeResiliencyAdvice } from './advice';
 import { afterApplications, formatMissedRtos } from './applications';
 import { describePlanCauses } from './causes';
+import { describeGuestSteps } from './guest-steps';
 import { riskLines } from './risks';
 import {
   catchUpLabel,
@@ -101,14 +102,16 @@ function stepTable(cluster: Cluster, plan: Maintenance): Printout {
 
 /** Says what an administrator has to do beside a drain, and what breaks down. */
 export function stepLines({ breakdowns }: Maintenance, step: MaintenanceStep): readonly Line[] {
-  const { host, stoppedFirst, memoryMoves, movesBack } = step;
+  const { host, stoppedFirst, memoryMoves, movesBack, guestSteps } = step;
   const failovers = describeFailovers(step);
   return [
+    guestSteps.before.length > 0 && `Before ${host}, ${describeGuestSteps(guestSteps.before)}.`,
     stoppedFirst.length > 0 &&
       `Before ${host}, stop ${formatList(stoppedFirst.map(({ name }) => name))} to free memory.`,
     failovers && `Before ${host}, fail over ${failovers}.`,
     memoryMoves.length > 0 && `Before ${host}, move live: ${describeMoves(memoryMoves)}.`,
     movesBack.length > 0 && `After ${host}, move back live: ${describeMoves(movesBack)}.`,
+    guestSteps.after.length > 0 && `After ${host}, ${describeGuestSteps(guestSteps.after)}.`,
     ...breakdowns.filter((one) => one.host === host).map(({ text }) => `${host}: ${text}.`),
   ];
 }

@@ -34,6 +34,7 @@ export function verbOf({ action }: TraceEvent): (typeof actionVerbs)[string] | u
   if (action?.phrase.form === 'crash cluster_service') return ['loses its cluster service', 'isolated'];
   if (action?.phrase.form === 'fail drive') return ['loses a drive', 'failed'];
   if (action?.phrase.form === 'repair drive') return ['gets a new drive', 'pending'];
+  if (action?.phrase.form === 'start nlb_host') return ['is started in its NLB cluster', 'pending'];
   if (action?.phrase.form === 'fail resource on node')
     return [`fails on ${nameInSlot(action.phrase, 'NODE')}`, 'failed'];
   if (action?.phrase.form === 'fail resource')

@@ -241,6 +241,12 @@ export function followNlbCluster(engine: Engine, run: NlbRun): void {
   reportAvailability(engine, run);
 }
 
+function membershipsOf(engine: Engine, machine: MachineRun): readonly { run: NlbRun; host: NlbHost }[] {
+  return engine.nlbClusters
+    .all()
+    .flatMap((run) => run.hosts.filter((host) => host.machine === machine).map((host) => ({ run, host })));
+}
+
 function refuseDrain(engine: Engine, machine: MachineRun, cause: number, why: string): void {
   const { subject } = machine;
   const text = `${subject.name} ${why}, so it cannot be drained`;
@@ -249,9 +255,7 @@ function refuseDrain(engine: Engine, machine: MachineRun, cause: number, why: st
 
 /** Drains a host (drainstop): it takes no new requests, and leaves once the others have converged without it. */
 export function drainNlbHost(engine: Engine, machine: MachineRun, cause: number): void {
-  const nlbClusters = engine.nlbClusters
-    .all()
-    .flatMap((run) => run.hosts.filter((host) => host.machine === machine).map((host) => ({ run, host })));
+  const nlbClusters = membershipsOf(engine, machine);
   if (nlbClusters.length === 0) refuseDrain(engine, machine, cause, 'is not a member of an NLB cluster');
   for (const { run, host } of nlbClusters) {
     const { name } = machine.subject;
@@ -262,6 +266,24 @@ export function drainNlbHost(engine: Engine, machine: MachineRun, cause: number)
     engine.nlbClusters.markAffected(run.position);
     host.state = 'draining';
     const text = `${name} receives no new requests of NLB cluster ${run.nlb.name} and completes its current ones; the NLB cluster converges`;
+    converge(engine, run, recordHostEvent(engine, run, host, cause, text));
+  }
+}
+
+/** Ends the drain of a host. A host that is not drained stays as it is. */
+export function startNlbHost(engine: Engine, machine: MachineRun, cause: number): void {
+  const { subject } = machine;
+  const nlbClusters = membershipsOf(engine, machine);
+  if (nlbClusters.length === 0 || machine.condition !== 'serving') {
+    const text = `${subject.name} is not a running member of an NLB cluster, so NLB cannot be started on it`;
+    recordRefusal(engine, { kind: 'workload', subject, cause, text });
+    return;
+  }
+  for (const { run, host } of nlbClusters) {
+    if (host.state !== 'drained' && host.state !== 'draining') continue;
+    engine.nlbClusters.markAffected(run.position);
+    host.state = host.state === 'draining' ? 'serving' : 'joining';
+    const text = `${subject.name} is started in NLB cluster ${run.nlb.name}, which converges`;
     converge(engine, run, recordHostEvent(engine, run, host, cause, text));
   }
 }

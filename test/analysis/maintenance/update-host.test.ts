@@ -20,6 +20,6 @@ describe('the next step of a plan', () => {
   ])('waits for a virtual machine that has failed between %s and %s', (first, second) => {
     const cluster = clusterOf(design(first, second));
     const { interrupted } = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 1_200_000 }));
-    expect(interrupted.filter(({ service }) => service.name === 'SQL').map(({ ms }) => ms)).toEqual([72_000]);
+    expect(interrupted.filter(({ service }) => service.name === 'SQL').map(({ ms }) => ms)).toEqual([24_000]);
   });
 });

@@ -182,15 +182,18 @@ function ofMaintenance(context: PickerContext, { nodes }: FaultScope): readonly 
   );
 }
 
-/** Virtual machines that are hosts of NLB clusters can finish their connections and leave the cluster. */
-function ofNlbClusters(_: PickerContext, { nlbClusters }: FaultScope): readonly FaultChoice[] {
+/** Virtual machines that are hosts of NLB clusters can finish their connections and leave the cluster, and join it again. */
+function ofNlbClusters({ performed }: PickerContext, { nlbClusters }: FaultScope): readonly FaultChoice[] {
   return nlbClusters.flatMap(({ name: cluster, values }) =>
-    (values.members ?? []).map(({ name }): FaultChoice => ({
-      action: `drain nlb_host ${writeName(name)}`,
-      label: `${name} is drained`,
-      description: `member of ${cluster}`,
-      group: 'nlb_host',
-    })),
+    (values.members ?? []).map(({ name }): FaultChoice => {
+      const isDrained = lastPerformed(performed, ['drain nlb_host', 'start nlb_host'], [name]) === 'drain nlb_host';
+      return {
+        action: `${isDrained ? 'start' : 'drain'} nlb_host ${writeName(name)}`,
+        label: isDrained ? `${name} joins its NLB cluster again` : `${name} is drained`,
+        description: `member of ${cluster}`,
+        group: 'nlb_host',
+      };
+    }),
   );
 }
 

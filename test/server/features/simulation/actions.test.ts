@@ -95,6 +95,7 @@ const examples: Readonly<Record<string, readonly [action: string, ...before: rea
   'move group': ['move group VM1 to HostB'],
   'force quorum': ['force quorum on node HostB', 'fail witness', 'fail node HostA'],
   'drain nlb_host': ['drain nlb_host VM1'],
+  'start nlb_host': ['start nlb_host VM1', 'drain nlb_host VM1'],
   'online group': ['online group VM1', 'offline group VM1'],
   'offline group': ['offline group VM1'],
   'online resource': ['online resource Data', 'offline resource Data'],

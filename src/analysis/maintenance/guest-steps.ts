@@ -1,0 +1,137 @@
+/** Takes the work off members of guest clusters and NLB clusters before the maintenance of their host interrupts them. */
+import { writeName } from '../../language/tokens';
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode, Group, GuestCluster, NlbCluster, VirtualMachine } from '../../model/elements';
+import { membersOf } from '../../model/guest-clusters';
+import type { StepwiseRun } from '../../simulation/simulate';
+import { distinct } from '../../util/arrays';
+import { ownerOf, perform, type HostUpdate } from './update-host';
+
+export type ClusterOfGuests = GuestCluster | NlbCluster;
+
+/** `move_role`: within a guest cluster. `move_member`: to another host. These words are part of the JSON output. */
+export type GuestStep =
+  | { readonly action: 'move_role' | 'move_member'; readonly group: Group; readonly to: string }
+  | { readonly action: 'drain_nlb_host' | 'start_nlb_host'; readonly member: string };
+
+/** What an administrator does before the drain of a host, and when it is back. */
+export type GuestSteps = Readonly<Record<'before' | 'after', readonly GuestStep[]>>;
+
+/** Checks whether a virtual machine is on the host of an update, and does not move live. */
+export function interruptsMachine({ moves, stuck }: HostUpdate, { name }: VirtualMachine): boolean {
+  return stuck.includes(name) || moves.some(({ machine, mode }) => machine === name && mode !== 'live');
+}
+
+function actionOf(step: GuestStep): string {
+  if ('member' in step)
+    return `${step.action === 'drain_nlb_host' ? 'drain' : 'start'} nlb_host ${writeName(step.member)}`;
+  return `move group ${writeName(step.group.name)} to ${writeName(step.to)}${step.action === 'move_member' ? ' quick' : ''}`;
+}
+
+/** Performs steps one after the other, and returns them. */
+export function performGuestSteps(run: StepwiseRun, steps: readonly GuestStep[]): readonly GuestStep[] {
+  for (const step of steps) {
+    perform(run, [actionOf(step)]);
+    run.wait();
+  }
+  return steps;
+}
+
+function startsAfter(steps: readonly GuestStep[]): readonly GuestStep[] {
+  return steps.flatMap((step) => (step.action === 'drain_nlb_host' ? { ...step, action: 'start_nlb_host' } : []));
+}
+
+/** The preparation of one host. */
+interface Preparation {
+  readonly cluster: Cluster;
+  readonly run: StepwiseRun;
+  readonly guests: readonly ClusterOfGuests[];
+  /** The updates of this host and of the later ones, in a plan without these steps. */
+  readonly update: HostUpdate;
+  readonly later: readonly HostUpdate[];
+}
+
+/** Returns the members that are on the host now, and will not move live. */
+function leavingMembers({ cluster, run, update }: Preparation, guest: ClusterOfGuests): readonly VirtualMachine[] {
+  return membersOf(cluster, guest).filter((member) => {
+    const group = cluster.groups.get(member.group);
+    return interruptsMachine(update, member) && (!group || ownerOf(run.state, group) === update.host);
+  });
+}
+
+function rolesOn({ state }: StepwiseRun, guest: ClusterOfGuests, { name }: VirtualMachine): readonly Group[] {
+  if (guest.kind === 'nlb_cluster') return [];
+  return guest.groups.filter(
+    (role) => ownerOf(state, role) === name && state.get('group', role.name, 'state') === 'online',
+  );
+}
+
+/** Prefers a member that no later update interrupts, so that a role moves only once. */
+function moveRoles(
+  { cluster, run, later }: Preparation,
+  guest: ClusterOfGuests,
+  leaving: readonly VirtualMachine[],
+): readonly GuestStep[] {
+  const rankOf = (member: VirtualMachine): number => Number(later.some((next) => interruptsMachine(next, member)));
+  const targets = membersOf(cluster, guest)
+    .filter((member) => !leaving.includes(member))
+    .toSorted((left, right) => rankOf(left) - rankOf(right));
+  return leaving
+    .flatMap((member) => rolesOn(run, guest, member))
+    .flatMap((group) => {
+      const to = targets.find(({ name }) => run.mayMove(group, name))?.name;
+      return to === undefined ? [] : performGuestSteps(run, [{ action: 'move_role', group, to }]);
+    });
+}
+
+/** Drains only members whose NLB clusters all keep their minimum. */
+function drainMembers({ cluster, run, guests }: Preparation, leaving: readonly VirtualMachine[]): readonly GuestStep[] {
+  const canSpare = (nlb: NlbCluster): boolean => {
+    const lost = membersOf(cluster, nlb).filter((member) => leaving.includes(member)).length;
+    const present = Number(run.state.get('nlb_cluster', nlb.name, 'present'));
+    return guests.includes(nlb) && present - lost >= nlb.values.minimum;
+  };
+  const spare = leaving.filter((member) => {
+    const own = cluster.nlbClusters.all.filter((nlb) => membersOf(cluster, nlb).includes(member));
+    return own.length > 0 && own.every(canSpare);
+  });
+  return performGuestSteps(
+    run,
+    spare.map(({ name }) => ({ action: 'drain_nlb_host', member: name })),
+  );
+}
+
+function relieveMembers(preparation: Preparation, leaving: readonly VirtualMachine[]): readonly GuestStep[] {
+  const moves = preparation.guests.flatMap((guest) => moveRoles(preparation, guest, leaving));
+  return [...moves, ...drainMembers(preparation, leaving)];
+}
+
+/** Releases without a drain have no failback, so a plan can gather all members on one host. One then leaves first, to take over. */
+function moveMemberAhead(preparation: Preparation, guest: ClusterOfGuests): readonly GuestStep[] {
+  const { cluster, run, update } = preparation;
+  const leaving = leavingMembers(preparation, guest);
+  if (cluster.profile.drains || leaving.length < Math.max(2, membersOf(cluster, guest).length)) return [];
+  const member = leaving.find((machine) => rolesOn(run, guest, machine).length === 0);
+  const group = cluster.groups.get(member?.group);
+  const to = update.moves.find(({ machine }) => machine === member?.name)?.to;
+  if (!member || !group || to === undefined || !run.mayMove(group, to)) return [];
+  const relief = relieveMembers(preparation, [member]);
+  return [...relief, ...performGuestSteps(run, [{ action: 'move_member', group, to }, ...startsAfter(relief)])];
+}
+
+/** Performs the steps before the drain of a host. `plain`: the updates of a plan without such steps. */
+export function prepareGuests(
+  cluster: Cluster,
+  run: StepwiseRun,
+  host: ClusterNode,
+  guests: readonly ClusterOfGuests[],
+  plain: readonly HostUpdate[],
+): GuestSteps {
+  const position = plain.findIndex((step) => step.host === host.name);
+  const update = plain[position];
+  if (!update) return { before: [], after: [] };
+  const preparation = { cluster, run, guests, update, later: plain.slice(position + 1) };
+  const ahead = guests.flatMap((guest) => moveMemberAhead(preparation, guest));
+  const relief = relieveMembers(preparation, distinct(guests.flatMap((guest) => leavingMembers(preparation, guest))));
+  return { before: [...ahead, ...relief], after: startsAfter(relief) };
+}

@@ -1,0 +1,27 @@
+/** The instructions of a checklist for guests. The administrator runs their commands, because the account of a host may have no rights in a guest. */
+import type { GuestStep } from '../../analysis/maintenance/guest-steps';
+import type { Cluster } from '../../model/cluster';
+import { guestOf } from '../../model/guest-clusters';
+import { availabilityResourcesOf } from '../../model/replicas';
+import { literal } from './powershell/text';
+
+/** Says what to run, and where. Windows Server 2008 has no cmdlets for clusters, and every release has nlb.exe. */
+export function guestInstruction(cluster: Cluster, step: GuestStep): string {
+  if ('member' in step) {
+    return step.action === 'drain_nlb_host'
+      ? `Check that the other NLB members serve. Run this in ${step.member}, and wait until nlb.exe query shows that it has stopped: nlb.exe drainstop`
+      : `Run this in ${step.member}, and wait until nlb.exe query shows that it has converged: nlb.exe start`;
+  }
+  const { group, to } = step;
+  const failovers = availabilityResourcesOf(group).map(
+    ({ name }) => `ALTER AVAILABILITY GROUP [${name.replaceAll(']', ']]')}] FAILOVER;`,
+  );
+  if (failovers.length > 0) return `Unless ${to} is the primary, run this in SQL Server there: ${failovers.join(' ')}`;
+  const version = guestOf(cluster, group)?.values.version ?? cluster.version;
+  const command =
+    version === '2008'
+      ? `cluster.exe group "${group.name}" /moveto:"${to}"`
+      : `Move-ClusterGroup -Name ${literal(group.name)} -Node ${literal(to)}`;
+  const result = step.action === 'move_role' ? 'the role is online' : 'the guest is back in its own cluster';
+  return `Unless ${group.name} is on ${to}, run this there, and wait until ${result}: ${command}`;
+}

@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import { planMaintenance, type Maintenance } from '../../../src/analysis/maintenance/plan';
+import { maintenanceChecklist } from '../../../src/interchange/export/checklist';
+import { stepLines } from '../../../src/presentation/maintenance/text';
+import { runToEnd } from '../../../src/util/slices';
+import { clusterOf } from '../../support/design';
+
+const hosts = (version: string): string => `cluster C { version = "${version}"  quorum { witness = "//FS/C" } }
+defaults { node { memory = 32GB }  virtual_machine { memory = 2GB } }
+node A
+node B
+`;
+const members = (second: string, more = ''): string => `group V1 { owner = A  ${more}  virtual_machine V1 }
+group V2 { owner = ${second}  ${more}  virtual_machine V2 }
+`;
+const guest = (role: string, more = 'quorum { witness = "//FS/G" }'): string =>
+  `guest_cluster G { members = [V1, V2]  ${more}  group R { owner = V1  ${role} } }\n`;
+
+const old = hosts('2008') + members('B');
+const saved = hosts('2022') + members('B', 'priority = low');
+const unclustered = `${hosts('2022')}virtual_machine V1 { host = A }\nvirtual_machine V2 { host = B }\n`;
+const service = guest('generic_service S');
+const database = guest('availability_group Db { replica V1  replica V2 }');
+const nlb = 'nlb_cluster N { members = [V1, V2] }\n';
+
+function planOf(text: string): Maintenance {
+  return runToEnd(planMaintenance(clusterOf(text), { order: undefined, update_ms: 1_200_000 }));
+}
+
+const moves = 'Before A, move R to V2 in its guest cluster. Before B, move R to V1 in its guest cluster.';
+const drains =
+  'Before A, drain NLB member V1. After A, start NLB on V1. Before B, drain NLB member V2. After B, start NLB on V2.';
+
+describe('the steps for guests', () => {
+  // prettier-ignore
+  it.each([
+    ['members that move live', hosts('2022') + members('B') + service + nlb, ''],
+    ['saved members', saved + service, moves],
+    ['members that are not clustered', unclustered + service, moves],
+    ['members that the plan gathers', old + service, moves.replace('B, ', 'B, move V1 to A by quick migration, then ')],
+    ['members that one drain saves together', hosts('2022') + members('A', 'priority = low') + service + nlb, ''],
+    ['a role with one possible owner', saved + guest('generic_service S { possible_owners = [V1] }'), ''],
+    ['a guest cluster that loses quorum anyway', old + guest('generic_service S', ''), ''],
+    ['an availability group', saved + database, 'Before A, fail over R to V2 in SQL Server. Before B, fail over R to V1 in SQL Server.'],
+    ['an asynchronous replica', saved + database.replace('replica V2', 'replica V2 { mode = asynchronous }'), ''],
+    ['NLB members', saved + nlb, drains],
+    ['NLB members that are not clustered', unclustered + nlb, drains],
+    ['NLB members that another cluster needs', `${saved + nlb}nlb_cluster M { members = [V1, V2]  minimum = 2 }`, ''],
+    ['a role that moves more slowly than its member', saved.replace('= 2GB', '= 256MB') + guest('generic_service S { online_time = 2m }') + nlb, drains],
+  ])('of %s', (_, text, expected) => {
+    const plan = planOf(text);
+    expect(plan.steps.flatMap((step) => stepLines(plan, step)).filter(Boolean).join(' ')).toBe(expected);
+  });
+
+  it.each([old, saved, unclustered])('leave only the time of two moves (%#)', (text) => {
+    const outages = planOf(text + service + nlb).interrupted.filter((outage) => !outage.service.machine);
+    expect(outages).toMatchObject([{ service: { name: 'G' }, why: 'moved', ms: 8000 }]);
+  });
+
+  it.each([
+    ['cluster.exe group "R" /moveto:"V2"', old + service],
+    ['cluster.exe group "R" /moveto:"V1"', saved + service.replace('quorum', 'version = "2008"  quorum')],
+    ["Move-ClusterGroup -Name ''R'' -Node ''V2''", saved + service],
+    ['ALTER AVAILABILITY GROUP [Db] FAILOVER;', saved + database],
+    ['nlb.exe drainstop', saved + nlb],
+    ['nlb.exe start', old + nlb],
+  ])('are in the checklist: %s', (command, text) => {
+    expect(maintenanceChecklist(clusterOf(text), planOf(text), [])).toContain(command);
+  });
+});
