@@ -1,6 +1,6 @@
 /** Fixes that move a block to where it is allowed, and write down what its old place said about it. */
 
-import type { Edit, Fix } from '../../language/declaration';
+import type { Declaration, Edit, Fix } from '../../language/declaration';
 import { blockSchema, mayContain } from '../../language/schema/schema';
 import { endOfLine, type Span, spanTouches } from '../../language/span';
 import { writeName, writeString } from '../../language/tokens';
@@ -8,6 +8,7 @@ import type { Attribute, Block } from '../../language/tree';
 import { certainAttribute, certainBlock, declarationNaming, misplacedResource } from '../../model/bind/suggestions';
 import { adviceForWord } from '../../model/bind/usual-words';
 import type { Cluster } from '../../model/cluster';
+import { memoize } from '../../util/memoize';
 import { correctedSpelling } from '../../util/text';
 import { endWithComments } from '../edits/groups';
 import {
@@ -112,15 +113,42 @@ export function machineFixes(cluster: Cluster, at: BlockAt, renamings: readonly 
   return role === undefined || isBroken ? others : [intoRole(at, block.label.text, role), ...others];
 }
 
+function sharesIn(block: Block): readonly Block[] {
+  if (certainBlock(block.keyword.text, 'group') === 'file_share') return [block];
+  return block.items.flatMap((item) => (item.kind === 'block' ? sharesIn(item) : []));
+}
+
+/** Returns the last folder of a path that is written in place of the name of a share. */
+function folderInLabel(share: Block): string | undefined {
+  const label = share.label?.text ?? '';
+  if (!/^[a-z]:/i.test(label) || statedAttribute(share, 'file_share', 'path')) return undefined;
+  return label.split(/[:\\/]/).findLast((part) => part !== '');
+}
+
+/** Names the shares of a declaration after their folders. Their fixes are applied together, so all are named at once. */
+const shareNamesIn = memoize(({ blocks }: Declaration): ReadonlyMap<Block, string> => {
+  const shares = blocks.flatMap(sharesIn);
+  const taken = new Set(shares.map(({ label }) => label?.text.toLowerCase()));
+  const names = new Map<Block, string>();
+  for (const share of shares) {
+    const folder = folderInLabel(share);
+    if (folder === undefined) continue;
+    let name = folder;
+    for (let number = 2; taken.has(name.toLowerCase()); number++) name = `${folder}-${number}`;
+    taken.add(name.toLowerCase());
+    names.set(share, name);
+  }
+  return names;
+});
+
 /** Makes `share "F:\Office"` a share named Office with this path. */
 export function sharePathEdits(at: BlockAt): readonly Edit[] {
   const { block, declaration } = at;
-  const { keyword, label } = block;
-  if (!label || certainBlock(keyword.text, 'group') !== 'file_share') return [];
-  if (!/^[a-z]:/i.test(label.text) || statedAttribute(block, 'file_share', 'path')) return [];
-  const folder = label.text.split(/[:\\/]/).findLast((part) => part !== '') ?? '';
+  const { label } = block;
+  const name = shareNamesIn(declaration).get(block);
+  if (!label || name === undefined) return [];
   return [
-    { place: { declaration, span: label.span }, newText: writeName(folder) },
+    { place: { declaration, span: label.span }, newText: writeName(name) },
     setAttribute(at, 'path', writeString(label.text)),
   ];
 }

@@ -90,3 +90,12 @@ it('does not separate a virtual machine from the disk that holds its mount point
   );
   expect(findingOf(text, 'storage/moves-together').finding.fixes).toEqual([]);
 });
+
+it.each([
+  ['file_server F  share "F:/A/Home"  share "F:/B/home"', ['Home', 'home-2']],
+  ['file_server F  share "F:/A/Home"  file_share Home { path = "F:/B" }', ['Home-2', 'Home']],
+  ['file_server F { share "F:/A/Home"  share "F:/B/Home" }  share "F:/Home"', ['Home', 'Home-2', 'Home-3']],
+])('gives each share its own name in %j', (typed, names) => {
+  const { text } = fixText(designWith(`group G { physical_disk Data  ${typed} }`));
+  expect(text.match(/(?<=file_share )\S+/g)).toEqual(names);
+});
