@@ -116,7 +116,8 @@ function describeCause({ health, repaired }: CollectedCluster, first: Outcome, a
   return problems;
 }
 
-function formatUnknown(unknown: readonly string[]): string {
+/** Returns `the health of the pool is unknown`; empty if nothing is. */
+export function formatUnknown(unknown: readonly string[]): string {
   return unknown.length > 0 ? `${formatSome(unknown, 2)} ${unknown.length === 1 ? 'is' : 'are'} unknown` : '';
 }
 

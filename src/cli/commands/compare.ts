@@ -31,7 +31,7 @@ import { importBlocks } from '../../interchange/import';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { assumptionLines } from '../../presentation/assumptions';
-import { affinityAssumptions, describeOtherHealth } from '../../presentation/collected';
+import { affinityAssumptions, describeOtherHealth, formatUnknown } from '../../presentation/collected';
 import {
   describeCauses,
   describeConsequence,
@@ -410,6 +410,7 @@ function settingsAnswer({ differences }: Comparison, health: ComparedSide['healt
   if (count > 0) return answer('red', `${formatCount(count, 'setting differs', 'settings differ')}.`);
   if (health?.problems.length) return answer('amber', 'No setting differs, but the cluster is not healthy.');
   if (differences.length > 0) return answer('amber', 'No setting differs, but not all are compared.');
+  if (health?.unknown.length) return answer('amber', `No setting differs, but ${formatUnknown(health.unknown)}.`);
   return answer('green', 'No setting differs.');
 }
 

@@ -33,7 +33,7 @@ import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { readDesign, type Design } from '../../model/design';
 import { includesOf } from '../../model/includes';
-import { affinityAssumptions, describeOtherHealth } from '../../presentation/collected';
+import { affinityAssumptions, describeOtherHealth, formatUnknown } from '../../presentation/collected';
 import {
   describeCauses,
   describeConsequence,
@@ -227,8 +227,11 @@ function withProblems(verdict: PageVerdictView, { health }: ComparedSide): PageV
 }
 
 /** A comparison that has not seen everything is never green. */
-function withUnknown(verdict: PageVerdictView, unknown: number): PageVerdictView {
-  if (unknown === 0) return verdict;
+function withUnknown(verdict: PageVerdictView, unknown: number, { health }: ComparedSide): PageVerdictView {
+  if (unknown === 0) {
+    if (verdict.state !== 'online' || !health?.unknown.length) return verdict;
+    return { ...verdict, state: 'pending', title: `${verdict.title}, but ${formatUnknown(health.unknown)}` };
+  }
   const notCompared = `${countOf(unknown, 'setting')} could not be compared`;
   if (verdict.state !== 'online') return { ...verdict, detail: `${verdict.detail} ${notCompared}.` };
   return { state: 'pending', title: notCompared, detail: `No other setting differs. ${mayDiffer}` };
@@ -323,7 +326,7 @@ export function* compareDesign(design: Design, compared: Compared): Generator<Pr
       isImport,
       other: chosen ?? b.cluster.name,
       others: available,
-      verdict: withUnknown(withProblems({ ...verdict, detail }, b), differences.length - count),
+      verdict: withUnknown(withProblems({ ...verdict, detail }, b), differences.length - count, b),
       designs,
       failures,
       settings: groupsOf(shown(differences), documents, (name) => causes.has(name.toLowerCase()), edits),

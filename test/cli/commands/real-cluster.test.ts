@@ -8,7 +8,7 @@ import type { FaultKind } from '../../../src/model/kinds';
 import { runToEnd } from '../../../src/util/slices';
 import { importedFrom } from '../../interchange/compare/support';
 import type { Json } from '../../interchange/import/collected';
-import { put, run, temporaryFolder } from '../run';
+import { put, run, runInTerminal, temporaryFolder } from '../run';
 import { changedFile, clusters, gigabyte } from './real-cluster';
 
 const folder = temporaryFolder();
@@ -261,6 +261,15 @@ describe('a cluster some time after it was built', () => {
   it('is imported with a running virtual machine in a failed role', async () => {
     const { file } = filesOf('pair', { 'Groups.0.State': 'Failed', 'VMs.0.State': 'Off' });
     expect((await run(['import', file])).stdout).not.toMatch(/state +=/);
+  });
+
+  it.each([
+    ['Healthy', '√ No setting differs.'],
+    [undefined, '! No setting differs, but the health of the pool is unknown.'],
+  ])('is compared with its own import, with the health %s', async (health, headline) => {
+    const { file } = filesOf('pool', { 'Disks.0.HealthStatus': health });
+    const design = put(folder, 'imported.hacluster', (await run(['import', file])).stdout);
+    expect((await runInTerminal(['compare', design, file])).stdout).toContain(headline);
   });
 
   it('fails with --strict if something is unknown', async () => {
