@@ -53,6 +53,8 @@ export interface PlannedOutage {
   readonly during: readonly { readonly host: string; readonly ms: number }[];
   /** Whether it is down until a host that is off is back. */
   readonly waitsForHost: boolean;
+  /** Whether it is a domain controller outside the cluster that nothing misses. */
+  readonly isSpareController: boolean;
   /** Why it is still down at the end; undefined if it returns. */
   readonly staysDown: DownReason | undefined;
   /** What keeps it down; undefined if it only takes time to move. */
@@ -194,6 +196,21 @@ function timeOfReturn(cluster: Cluster, run: Run, { machine }: Service, { to_ms 
   return whole ? whole.to_ms : to_ms;
 }
 
+/** A domain controller with a workload does more than another one can take over. */
+function isSpareController(
+  cluster: Cluster,
+  run: Run,
+  { group, machine }: Service,
+  step: HostUpdate | undefined,
+): boolean {
+  if (group || !machine || !step || machine.workloads.length > 0) return false;
+  if (!cluster.settings?.values.domain_controllers?.some(({ key }) => key === machine.key)) return false;
+  const stopsApplication = cluster.applications.all
+    .flatMap((application) => memberOutagesIn(cluster, run)(application))
+    .some(({ from_ms, to_ms }) => from_ms < step.started_ms && (to_ms ?? Infinity) >= step.started_ms);
+  return !stopsApplication && run.events.every(({ code }) => code !== 'domain_lost');
+}
+
 /** Returns the interruptions in a run, in the order of the services. A service has an entry for each reason. */
 export function interruptionsIn(
   cluster: Cluster,
@@ -227,6 +244,8 @@ export function interruptionsIn(
       ms: (before?.ms ?? 0) + ms,
       during: [...during, { host, ms: (earlier?.ms ?? 0) + ms }],
       waitsForHost: before?.waitsForHost === true || (why !== 'reconnect' && steps.some(spans)),
+      isSpareController:
+        why === 'stuck' && !loss && isSpareController(cluster, run, service, stepAt(steps, outage.from_ms)),
       staysDown: loss && blamedReason(loss),
       cause: loss ?? before?.cause ?? (obstacle && lossFor(service, obstacle)),
       isPartial: loss?.parts?.every(({ isPartial }) => isPartial) ?? false,

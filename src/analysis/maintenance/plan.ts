@@ -119,8 +119,18 @@ export interface Maintenance {
 const graveReasons: readonly InterruptionReason[] = ['quorum', 'storage', 'stuck', 'preempted'];
 
 /** Checks whether an interruption makes a plan impossible. */
-export function preventsPlan({ why, waitsForHost, staysDown }: PlannedOutage): boolean {
+export function preventsPlan({ why, waitsForHost, staysDown, isSpareController }: PlannedOutage): boolean {
+  if (isSpareController) return false;
   return waitsForHost || staysDown !== undefined || graveReasons.includes(why);
+}
+
+/** Names the services that make a plan impossible because no drain moves them. */
+export function blockingNames(
+  updates: readonly HostUpdate[],
+  interrupted: readonly PlannedOutage[],
+): readonly string[] {
+  const spare = interrupted.filter(({ isSpareController }) => isSpareController).map(({ service }) => service.name);
+  return updates.flatMap(({ stuck, stuckRoles }) => [...stuck.filter((name) => !spare.includes(name)), ...stuckRoles]);
 }
 
 /** Returns why a plan has an outage: what a drain cannot move, and what is down for another reason. Each service has one entry. */
@@ -348,7 +358,7 @@ function* updateHosts(
     breakdowns.length + refusedDrains.length + simulator.atRest.lost.length > 0 ||
     run.bounded ||
     interrupted.some(preventsPlan);
-  const isPossible = !hasObstacle && updates.every(({ stuck, stuckRoles }) => stuck.length + stuckRoles.length === 0);
+  const isPossible = !hasObstacle && blockingNames(updates, interrupted).length === 0;
   return { isPossible, orderedBy, interrupted, breakdowns, refusedDrains, run, updates };
 }
 

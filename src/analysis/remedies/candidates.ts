@@ -4,7 +4,7 @@ import type { HardwareTest } from '../capacity/missing-hardware';
 import type { Work } from '../questions/trials';
 import { softerAffinity } from './affinity';
 import { anotherNode, nodesForQuorum } from './capacity';
-import { addedAddresses, addedDevices, addedNetworks, addedStoragePaths } from './connections';
+import { addedAddresses, addedDevices, addedNetworks, addedStorageAdapters, addedStoragePaths } from './connections';
 import type { RemedyContext, RemedyKind } from './context';
 import { betterCopies, fasterReconnect, fasterRecovery } from './copies';
 import { addedControllers } from './domain';
@@ -24,6 +24,7 @@ import {
   processorCompatibility,
   raiseFailoverThreshold,
   shorterPeriod,
+  shutDownToMove,
 } from './settings';
 import { startApart } from './start-apart';
 import { addedWitness, guestWitnesses, witnessElsewhere } from './witnesses';
@@ -32,6 +33,7 @@ import { addedWitness, guestWitnesses, witnessElsewhere } from './witnesses';
 const allKinds: readonly RemedyKind[] = [
   liveMovesFirst,
   processorCompatibility,
+  shutDownToMove,
   softerAffinity,
   addPossibleOwner,
   highAvailability,
@@ -55,6 +57,7 @@ const allKinds: readonly RemedyKind[] = [
   fasterRecovery,
   addedNetworks,
   addedStoragePaths,
+  addedStorageAdapters,
   addedDevices,
   addedDiskReplicas,
   saferResiliency,

@@ -1,20 +1,25 @@
 /** Remedies for a node that lacks what a role needs: a network, an address in it, a path to a storage, or a device. */
+import { withLabel, withValues } from '../../checks/edits/new-blocks';
 import { writeNames } from '../../checks/edits/templates';
-import { setAttribute } from '../../checks/edits/text';
+import { editedText, setAttribute } from '../../checks/edits/text';
+import { successorOf } from '../../checks/edits/unused-values';
+import { insertBeside } from '../../checks/intended/beside';
 import { addAddress } from '../../checks/rules/replica/address-missing';
-import { writeString } from '../../language/tokens';
+import { spareSwitchesFor } from '../../checks/rules/storage/single-path';
+import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
-import type { ClusterNode, Group, Network } from '../../model/elements';
+import type { ClusterNode, Group, Network, Storage } from '../../model/elements';
 import { disksUsedBy } from '../../model/needs/storage';
 import { isConnected, networkNeededBy } from '../../model/networks';
 import { machinesOf } from '../../model/owners';
 import { isPool } from '../../model/pools';
+import { storagePathsOf } from '../../model/single-paths';
 import { siteOf } from '../../model/sites';
 import { devicesOf } from '../../model/ties';
 import { networksOfSwitch } from '../../model/virtual-switches';
-import { distinct, present } from '../../util/arrays';
+import { distinct, groupBy, present } from '../../util/arrays';
 import { formatList, formatSome } from '../../util/text';
-import { nodesRejectedBy, type RemedyKind, worstAffected } from './context';
+import { nodesRejectedBy, type RemedyContext, type RemedyKind, worstAffected } from './context';
 import { attributePrices } from './prices';
 import { aloneAndTogether, type Remedy } from './remedy';
 
@@ -53,11 +58,15 @@ export const addedNetworks: RemedyKind = ({ cluster, affected }) => {
   return aloneAndTogether('node.networks', changes);
 };
 
-/** Connects a storage to the other nodes of its site. */
-export const addedStoragePaths: RemedyKind = ({ cluster, affected }) => {
+function affectedStorages({ cluster, affected }: RemedyContext): readonly Storage[] {
   const disks = affected.flatMap(({ group }) => group.resources.flatMap((resource) => disksUsedBy(cluster, resource)));
-  const storages = distinct(disks.flatMap(({ values }) => present(cluster.storages.get(values.storage?.key))));
-  const changes = storages.flatMap((storage): readonly Remedy[] => {
+  return distinct(disks.flatMap(({ values }) => present(cluster.storages.get(values.storage?.key))));
+}
+
+/** Connects a storage to the other nodes of its site. */
+export const addedStoragePaths: RemedyKind = (context) => {
+  const { cluster } = context;
+  const changes = affectedStorages(context).flatMap((storage): readonly Remedy[] => {
     const connected = (storage.values.nodes ?? []).flatMap(({ key }) => present(cluster.nodes.get(key)));
     const isNear = (node: ClusterNode): boolean =>
       connected.some((other) => siteOf(cluster, other) === siteOf(cluster, node));
@@ -68,6 +77,38 @@ export const addedStoragePaths: RemedyKind = ({ cluster, affected }) => {
     return [{ ...attributePrices['storage.nodes'], title, edits }];
   });
   return aloneAndTogether('storage.nodes', changes);
+};
+
+/** Nodes that inherit their only adapter for a storage share one change. */
+function secondAdaptersFor(cluster: Cluster, storage: Storage): readonly Remedy[] {
+  const singles = storagePathsOf(cluster, storage).flatMap(({ node, adapters: [adapter, second] }) =>
+    adapter && !second ? { node, adapter } : [],
+  );
+  return [...groupBy(singles, ({ adapter }) => adapter.block).values()].flatMap((alike) => {
+    const [{ adapter }] = alike;
+    const current = cluster.switches.get(adapter.values.switch?.key);
+    const [spare] = current ? spareSwitchesFor(cluster, storage, current) : [];
+    if (!spare) return [];
+    const taken = new Set(alike.flatMap(({ node }) => node.adapters.map(({ key }) => key)));
+    let label = adapter.name;
+    while (taken.has(label.toLowerCase())) label = successorOf(label);
+    const attributes = { switch: writeName(spare.name), networks: writeNames(adapter.values.networks ?? []) };
+    const copy = editedText(adapter.declaration, adapter.block.span, [
+      withLabel(adapter, label),
+      ...withValues(adapter, attributes),
+    ]);
+    return {
+      title: `Give ${formatSome(alike.map(({ node }) => node.name))} a second path to ${storage.name}, through ${spare.name}`,
+      cost: 'hardware',
+      price: `That needs another adapter in each of these nodes, and ${storage.name} has to be connected to ${spare.name} too.`,
+      edits: [insertBeside(adapter, [copy])],
+    };
+  });
+}
+
+export const addedStorageAdapters: RemedyKind = (context) => {
+  const changes = affectedStorages(context).flatMap((storage) => secondAdaptersFor(context.cluster, storage));
+  return aloneAndTogether('adapter', changes);
 };
 
 export const addedDevices: RemedyKind = (context) => {

@@ -12,6 +12,7 @@ import { distinct, present } from '../../util/arrays';
 import { lazy } from '../../util/memoize';
 import type { SizingChoices } from '../capacity/sizing';
 import type { Fault } from '../failures/faults';
+import type { Loss } from '../failures/losses';
 import type { Outcome } from '../failures/outcome';
 import type { SomeResults } from '../targets/misses';
 import type { Remedy } from './remedy';
@@ -32,6 +33,8 @@ export interface Failures {
   readonly sizing?: SizingChoices;
   /** A drain lacks memory that live moves before it would free. */
   readonly movesHelp?: boolean;
+  /** Why drains have left services behind. */
+  readonly refusals?: readonly Loss[];
   /** Nothing has gone wrong, but an outage could be shorter. That is only worth a setting. */
   readonly isOnlySlow?: boolean;
 }

@@ -18,6 +18,7 @@ import type { Network } from '../../model/elements';
 import { formatMemory, mbPerGb, runningMb } from '../../model/memory';
 import { carriesHeartbeats } from '../../model/networks';
 import { isPool } from '../../model/pools';
+import { processorDifference } from '../../model/processors';
 import { namesWithSeveralAddresses } from '../../model/reconnect';
 import { availabilityGroupOf } from '../../model/replicas';
 import { isStated } from '../../model/stated';
@@ -68,7 +69,9 @@ export function describeObstacles({
 }: Maintenance): readonly string[] {
   const atRest = new Set(downAtRest.map(({ service }) => service));
   const namesWith = (test: (one: PlannedOutage) => boolean): readonly string[] =>
-    interrupted.filter((one) => test(one) && !atRest.has(one.service)).map(({ service }) => service.name);
+    interrupted
+      .filter((one) => test(one) && !one.isSpareController && !atRest.has(one.service))
+      .map(({ service }) => service.name);
   const off = new Set(steps.flatMap((step) => step.off));
   const movedAtShutdown = steps
     .flatMap(({ stuck, stuckRoles }) => [...stuck, ...stuckRoles])
@@ -143,13 +146,22 @@ function describePriority(priority: string): string {
   return `With priority = ${priority}, a drain takes a virtual machine offline to move it. With priority = medium, it moves live.`;
 }
 
+/** Checks whether a virtual machine has to leave a node whose processor vendor no other node has. */
+function changesVendor({ nodes }: Cluster, { during }: PlannedOutage): boolean {
+  return during
+    .flatMap(({ host }) => nodes.get(host.toLowerCase()) ?? [])
+    .some((host) => nodes.all.every((node) => node === host || processorDifference(host, node) === 'manufacturer'));
+}
+
 /** Checks whether a drain saves a virtual machine only because of its priority. */
-export function isSavedForPriority(cluster: Cluster, { why, service }: PlannedOutage): boolean {
+export function isSavedForPriority(cluster: Cluster, interruption: PlannedOutage): boolean {
+  const { why, service } = interruption;
   const priority = service.group?.values.priority;
   return (
     why === 'saved' &&
     cluster.profile.drains &&
     hasLiveMigration(cluster) &&
+    !changesVendor(cluster, interruption) &&
     (priority === 'low' || priority === 'no_auto_start')
   );
 }
@@ -168,11 +180,15 @@ function explanationOf(cluster: Cluster, alike: readonly [PlannedOutage, ...Plan
   const [interruption] = alike;
   const { why, staysDown, service } = interruption;
   if (staysDown) return `The outage does not end: ${describeReason(alike.flatMap(({ cause }) => cause ?? []))}.`;
+  if (interruption.isSpareController)
+    return 'A domain controller that is not clustered is off while its node restarts. Another one serves meanwhile.';
   if (why === 'stuck') return describeStuck(service);
   if (why === 'saved' && lacksDomainForLiveMigration(cluster))
     return 'Without a domain, live migration needs Windows Server 2025. A virtual machine goes offline to move.';
   if (why === 'saved' && !cluster.profile.drains)
     return 'This release cannot drain a node: roles that do not move live go offline, move, and come online again.';
+  if (why === 'saved' && changesVendor(cluster, interruption))
+    return 'A virtual machine cannot move live to processors of another vendor: it goes offline to move.';
   if (!isSavedForPriority(cluster, interruption)) return explanations[why];
   return describePriority(service.group?.values.priority ?? 'low');
 }

@@ -56,7 +56,13 @@ function expectNothingLost(cluster: Cluster, { steps }: Maintenance, { events, o
     );
     return isLong && findService(cluster, subject) !== undefined;
   });
-  expect(waitsForHost).toEqual([]);
+  // Only a domain controller outside the cluster may wait, and only if the domain stays available.
+  const controllers = cluster.settings?.values.domain_controllers?.map(({ name }) => name) ?? [];
+  for (const { subject } of waitsForHost) {
+    expect(controllers).toContain(subject.name);
+    expect(findService(cluster, subject)?.group).toBeUndefined();
+    expect(events.filter(({ code }) => code === 'domain_lost')).toEqual([]);
+  }
 }
 
 /** Fails each other node in steps that claim a reserve. */

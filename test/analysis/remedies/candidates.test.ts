@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import { faultKinds } from '../../../src/model/kinds';
+import { groupInterruptions } from '../../../src/presentation/maintenance/sentences';
 import { pageRemedies } from '../../../src/presentation/remedies/pages';
 import { designOf } from '../../support/design';
+import { maintenanceOf } from '../../support/questions';
 import { keptApart, remediesIn, remediesOfScenario } from '../../support/remedies';
 
 interface Parts {
@@ -69,6 +71,30 @@ it('offers processor compatibility for a plan whose virtual machine cannot move'
   const text = twoNodes({ a: 'processor_generation = "Ice Lake"', b: 'processor_generation = "Skylake"' });
   const [first] = remediesIn(pageRemedies(designOf(text), { page: 'maintenance', order: undefined }));
   expect(first).toMatchObject({ title: 'Set processor_compatibility for V', passes: true });
+});
+
+it('offers to shut down a virtual machine that has to move to another processor vendor', () => {
+  const text = twoNodes({ a: 'processor_vendor = amd', b: 'processor_vendor = intel' });
+  const [first] = remediesIn(pageRemedies(designOf(text), { page: 'maintenance', order: undefined }));
+  expect(first).toMatchObject({ title: 'Shut V down when a drain moves it', passes: true });
+  const { cluster } = designOf(first?.text ?? '');
+  expect(groupInterruptions(cluster, maintenanceOf(cluster).plan)).toMatchObject([{ hasLowPriority: false }]);
+});
+
+it.each([
+  ['iscsi', ['Give A and B a second path to S, through S2']],
+  ['fibre_channel', []],
+])('for the only path to a storage of the kind %s, it offers %j', (kind, titles) => {
+  const more = `switch S1  switch S2  network LAN  network SAN { role = none }
+defaults { node {
+  adapter N1 { switch = S1  networks = [SAN] }
+  adapter N2 { switch = S1  networks = [LAN] }
+  adapter N3 { switch = S2  networks = [LAN] }
+} }
+storage S { kind = ${kind}  networks = [SAN] }  disk D { storage = S  volume "F:" }`;
+  const text = twoNodes({ cluster: `${witness}  must_survive = [switch]`, machine: onDisk, more });
+  const remedies = remediesIn(pageRemedies(designOf(text), tolerance));
+  expect(remedies).toMatchObject(titles.map((title) => ({ title, passes: true })));
 });
 
 it.each([

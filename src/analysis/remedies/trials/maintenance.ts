@@ -5,6 +5,7 @@ import { possibleFaults } from '../../failures/faults';
 import { isFatal } from '../../failures/outcome';
 import { FailureSimulator } from '../../failures/simulator';
 import {
+  blockingNames,
   type MaintenanceRequest,
   type MaintenanceRun,
   preventsPlan,
@@ -16,7 +17,7 @@ import type { RemedyTrial } from '../search';
 function failingNames({ interrupted, updates }: MaintenanceRun): readonly string[] {
   return distinct([
     ...interrupted.filter(preventsPlan).map(({ service }) => service.name),
-    ...updates.flatMap(({ stuck, stuckRoles }) => [...stuck, ...stuckRoles]),
+    ...blockingNames(updates, interrupted),
   ]);
 }
 
@@ -28,6 +29,7 @@ function failuresOf(cluster: Cluster, { run, updates }: MaintenanceRun): Failure
     .filter(isFatal);
   return {
     runs: [simulator.evaluate(run), ...losses].map((outcome) => ({ run: outcome.run, outcome })),
+    refusals: updates.flatMap(({ refusals }) => refusals),
     movesHelp: updates.some(({ shortage }) => shortage?.movesHelp),
   };
 }

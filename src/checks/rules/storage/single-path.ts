@@ -80,19 +80,24 @@ function switchesBeside(
   );
 }
 
-/** Moves one adapter of each node, if all are written in one block. Only iSCSI and SMB can use any switch. */
+/** Returns the other switches that could carry a path to a storage. Only iSCSI and SMB can use any switch. */
+export function spareSwitchesFor(cluster: Cluster, { values }: Storage, current: Switch): readonly Switch[] {
+  const isEthernet = values.kind === 'iscsi' || values.kind === 'smb';
+  return switchesBeside(cluster, current, cluster.networks.all).filter(
+    (other) => values.switches?.some(({ key }) => key === other.key) ?? isEthernet,
+  );
+}
+
+/** Moves one adapter of each node, if all are written in one block. */
 function moveAdapter(
   cluster: Cluster,
-  { values }: Storage,
+  storage: Storage,
   current: Switch,
   adapters: readonly Adapter[],
 ): readonly Fix[] {
   const [adapter] = adapters;
   if (!adapter || adapters.some(({ block }) => block !== adapter.block)) return [];
-  const isEthernet = values.kind === 'iscsi' || values.kind === 'smb';
-  return switchesBeside(cluster, current, cluster.networks.all)
-    .filter((other) => values.switches?.some(({ key }) => key === other.key) ?? isEthernet)
-    .map(({ name }) => setValueOf(adapter, 'switch', writeName(name)));
+  return spareSwitchesFor(cluster, storage, current).map(({ name }) => setValueOf(adapter, 'switch', writeName(name)));
 }
 
 /** Reports a storage that lists one switch, although these nodes have their paths on several. */

@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import { describeWarnings } from '../../../src/presentation/maintenance/advice';
+import { clusterOf } from '../../support/design';
+import { maintenanceOf } from '../../support/questions';
+
+it.each([
+  ['host = B', '', true],
+  ['host = B', 'application Directory { needs = DC1 or DC2 }', true],
+  ['host = B', 'application Licenses { needs = DC2 }', false],
+  ['host = B', 'virtual_machine Print { host = A  memory = 4GB }', false],
+  ['host = B  workload Files', '', false],
+  ['host = B  state = off', '', false],
+  ['host = A', '', false],
+])(
+  'a plan with a second local domain controller that has %j, and with %j, is possible: %s',
+  (second, more, isPossible) => {
+    const cluster = clusterOf(`cluster C { version = "2022"  domain_controllers = [DC1, DC2] }
+    defaults { node { memory = 64GB } }
+    node A  node B  node D
+    virtual_machine DC1 { memory = 4GB  host = A }
+    virtual_machine DC2 { memory = 4GB  ${second} }
+    ${more}`);
+    const { plan } = maintenanceOf(cluster);
+    expect(plan.isPossible).toBe(isPossible);
+    expect(describeWarnings(plan).length === 0).toBe(isPossible);
+  },
+);
