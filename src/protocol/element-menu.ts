@@ -107,7 +107,7 @@ const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> 
     views: bothViews,
   },
   virtual_machine: {
-    actions: ['fail', 'shutDown'],
+    actions: ['fail', 'shutDown', 'restart'],
     edits: ['changeMemory', 'moveToVolume', ...ofRoles],
     views: bothViews,
   },
@@ -134,7 +134,7 @@ const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> 
 };
 
 const clusteredMachine: KindMenu = {
-  actions: ['fail', 'shutDown', 'moveTo'],
+  actions: ['fail', 'shutDown', 'restart', 'moveTo'],
   edits: ['changeOwner', 'changeMemory', 'moveToVolume', 'dependsOn', ...ofRoles],
   views: bothViews,
 };

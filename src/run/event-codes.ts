@@ -49,6 +49,8 @@ export const eventCodes = [
   'restoring',
   'restored',
   'memory_released',
+  /** Its guest has shut down for a restart. */
+  'rebooting',
   /** Without its storage, it is paused. Then it resumes, or is turned off. */
   'paused',
   'resumed',

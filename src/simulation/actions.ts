@@ -38,6 +38,7 @@ import {
   stopMachine,
 } from './groups/orders';
 import { drainNlbHost, startNlbHost } from './guests/nlb-cluster';
+import { restartGuest } from './machines/guest-restart';
 import { orderLocalMachine, type LocalOrder } from './machines/unclustered';
 import { failWorkload, repairWorkload } from './resources/health';
 import { record, recordRefusal, type Engine } from './state/engine';
@@ -136,8 +137,9 @@ const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
   'stop virtual_machine': ['order', onMachine(stopMachine, 'stop')],
   'start virtual_machine': ['order', onMachine(bringOnline, 'start')],
   'save virtual_machine': ['order', onMachine(saveMachine, 'save')],
-  'drain nlb_host': ['order', onNlbHost(drainNlbHost)],
-  'start nlb_host': ['order', onNlbHost(startNlbHost)],
+  'restart virtual_machine': ['order', onGuest(restartGuest)],
+  'drain nlb_host': ['order', onGuest(drainNlbHost)],
+  'start nlb_host': ['order', onGuest(startNlbHost)],
   'fail workload': ['order', onWorkload(failWorkload)],
   'repair workload': ['order', onWorkload(repairWorkload)],
 };
@@ -245,7 +247,7 @@ function onMachine(change: Change<ResourceRun>, order: LocalOrder): Handler {
   };
 }
 
-function onNlbHost(change: Change<MachineRun>): Handler {
+function onGuest(change: Change<MachineRun>): Handler {
   return ({ engine, phrase, cause }) => {
     const machine = engine.machines.get(keyOf(phrase, 'VIRTUAL_MACHINE'));
     if (machine) change(engine, machine, cause, phrase);

@@ -80,7 +80,7 @@ function actionsOf(cluster: Cluster): readonly (readonly string[])[] {
       .flatMap(({ name }) => each(nodes.all, `move group "${name}" to`))
       .flatMap((move) => [move, `${move} live`, `${move} quick`]),
     [
-      ...each(virtualMachines.all, 'save virtual_machine'),
+      ...each(virtualMachines.all, 'save virtual_machine', 'restart virtual_machine'),
       ...each(resources, 'offline resource'),
       ...cluster.groups.all.flatMap(({ resources: own, values: { owner } }) =>
         owner

@@ -206,7 +206,7 @@ describe('completion in the console', () => {
     ['move group VM2 to ', ['move group VM2 to HostA', 'move group VM2 to HostB']],
     ['force quorum on node H', ['force quorum on node HostA', 'force quorum on node HostB']],
     ['shutdown node ', ['shutdown node HostA', 'shutdown node HostB']],
-    ['restart ', ['restart node']],
+    ['restart ', ['restart node', 'restart virtual_machine']],
     ['resume node HostA ', ['resume node HostA failback']],
     ['disconnect node HostA from network ', ['disconnect node HostA from network LAN']],
     ['group ', ['group VM1', 'group VM2']],

@@ -5,7 +5,7 @@
 import type { Cluster } from '../../model/cluster';
 import { findGroup, guestOf } from '../../model/guest-clusters';
 import type { TimedAction } from '../../run/input';
-import type { Run } from '../../run/trace';
+import type { Outage, Run, Subject } from '../../run/trace';
 import {
   isFailover,
   type Failover,
@@ -32,6 +32,8 @@ export interface Recovery {
   readonly steps: readonly RecoveryStep[];
   /** The services that stay down without the steps, and run after them. */
   readonly restores: readonly Service[];
+  /** The same for the workloads that have failed in running virtual machines. */
+  readonly restoredWorkloads: readonly Subject[];
   readonly staysDown: readonly Service[];
   readonly mayLoseData: boolean;
   /** The run with the steps. */
@@ -43,6 +45,19 @@ export function servicesDownIn(cluster: Cluster, { outages }: Run): readonly Ser
   return outages
     .flatMap(({ subject, to_ms }) => (to_ms === null ? (findService(cluster, subject) ?? []) : []))
     .sort((one, other) => one.position - other.position);
+}
+
+function openOutagesOfWorkloads({ outages }: Run): readonly Outage[] {
+  return outages.filter(({ subject, to_ms }) => to_ms === null && subject.kind === 'workload');
+}
+
+function isWorkloadDown(run: Run, name: string): boolean {
+  return openOutagesOfWorkloads(run).some(({ subject }) => subject.name === name);
+}
+
+/** Returns the workloads that are failed at the end of a run, while their virtual machines run. */
+function failedWorkloadsIn(run: Run): readonly Subject[] {
+  return openOutagesOfWorkloads(run).flatMap(({ subject, waits }) => (waits.at(-1)?.why === 'failed' ? subject : []));
 }
 
 /** Checks whether more would have happened after the end of a run. What is down then may still come back. */
@@ -74,6 +89,7 @@ const sequence: readonly Intervention['kind'][] = [
   'start virtual_machine',
   'online group',
   'move group',
+  'restart virtual_machine',
 ];
 
 /** Maximum number of running roles that are moved to free memory. */
@@ -156,6 +172,7 @@ function isBetter(one: Attempt, other: Attempt): boolean {
   const risks = ({ steps }: Attempt): number => steps.filter(({ mayLoseData }) => mayLoseData).length;
   const excess =
     one.staysDown.length - other.staysDown.length ||
+    other.restoredWorkloads.length - one.restoredWorkloads.length ||
     risks(one) - risks(other) ||
     compareTargets(one, other) ||
     one.steps.length - other.steps.length;
@@ -187,7 +204,7 @@ class RecoverySearch {
     readonly cluster: Cluster,
     readonly run: Run,
     down: readonly Service[],
-    from_ms = 0,
+    from_ms: number,
   ) {
     this.#down = new Set(down);
     this.#start_ms = Math.max(firstStepTime(run), from_ms);
@@ -202,17 +219,19 @@ class RecoverySearch {
       const other = attempt && (yield* this.#shorten(attempt));
       if (other && isBetter(other, best)) best = other;
     }
-    const { steps, restores, staysDown, mayLoseData, run } = best;
-    const helps = staysDown.length < this.#down.size;
+    const { steps, restores, restoredWorkloads, staysDown, mayLoseData, run } = best;
+    const helps =
+      staysDown.length < this.#down.size ||
+      (restoredWorkloads.length > 0 && staysDown.every((service) => this.#down.has(service)));
     return {
-      recovery: helps ? { steps, restores, staysDown, mayLoseData, run } : undefined,
+      recovery: helps ? { steps, restores, restoredWorkloads, staysDown, mayLoseData, run } : undefined,
       forced: first.steps.some(isFailover) ? first.run : undefined,
       withoutPartner: [...this.#withoutPartner],
       rejected: [...this.#rejected.values()].filter((order) => this.#servicesFor(order, new Set(staysDown))?.length),
     };
   }
 
-  /** Returns those of some services that an order is for; undefined if it is for the whole cluster. */
+  /** Returns those of some services that an order is for; undefined if it is for the whole cluster, or for workloads. */
   #servicesFor(order: Intervention, all: ReadonlySet<Service>): readonly Service[] | undefined {
     const { cluster } = this;
     const named = (kind: Service['kind'], name: string): readonly Service[] => {
@@ -281,7 +300,11 @@ class RecoverySearch {
       );
       const orders = open.every(isFailover) ? bestTargets(open.filter(({ isDown }) => isDown)) : open;
       if (kind === 'force quorum' && orders.length > 0) return orders;
-      const helpful = orders.filter((one) => this.#servicesFor(one, this.#down)?.length !== 0);
+      const helpful = orders.filter((order) =>
+        order.kind === 'restart virtual_machine'
+          ? order.workloads.some((name) => isWorkloadDown(this.run, name))
+          : this.#servicesFor(order, this.#down)?.length !== 0,
+      );
       if (helpful.length > 0) return helpful;
     }
     return [];
@@ -291,8 +314,9 @@ class RecoverySearch {
     const staysDown = servicesDownIn(this.cluster, run);
     const left = new Set(staysDown);
     const restores = [...this.#down].filter((service) => !left.has(service));
+    const restoredWorkloads = failedWorkloadsIn(this.run).filter(({ name }) => !isWorkloadDown(run, name));
     const mayLoseData = steps.some((step) => step.mayLoseData);
-    return { steps, restores, staysDown, mayLoseData, run };
+    return { steps, restores, restoredWorkloads, staysDown, mayLoseData, run };
   }
 
   /**
@@ -329,9 +353,17 @@ function mayBeNeedless(order: RecoveryStep, steps: readonly RecoveryStep[]): boo
   const { kind } = order;
   const isForNode = (one: Intervention['kind']): boolean => one === 'start node' || one === 'resume node';
   const isStart = (one: Intervention['kind']): boolean => one === 'online group' || one === 'start virtual_machine';
+  // The restart of a guest may be all that helps.
+  if (steps.some((step) => step.kind === 'restart virtual_machine')) return kind !== 'restart virtual_machine';
   if (isForNode(kind) || kind === 'move group') return steps.length > 1;
   if (isStart(kind)) return steps.some((step) => !isStart(step.kind));
   return steps.some((step) => isForNode(step.kind) || (isFailover(order) && isStart(step.kind)));
+}
+
+function* searchFrom(cluster: Cluster, run: Run, from_ms: number): Generator<undefined, SearchResult> {
+  const down = servicesDownIn(cluster, run);
+  if (down.length + failedWorkloadsIn(run).length === 0 || isCutShort(cluster, run)) return {};
+  return yield* new RecoverySearch(cluster, run, down, from_ms).find();
 }
 
 const known = new WeakMap<Run, SearchResult>();
@@ -339,8 +371,7 @@ const known = new WeakMap<Run, SearchResult>();
 function* search(cluster: Cluster, run: Run): Generator<undefined, SearchResult> {
   const found = known.get(run);
   if (found) return found;
-  const down = isCutShort(cluster, run) ? [] : servicesDownIn(cluster, run);
-  const result: SearchResult = down.length > 0 ? yield* new RecoverySearch(cluster, run, down).find() : {};
+  const result = yield* searchFrom(cluster, run, 0);
   known.set(run, result);
   return result;
 }
@@ -376,8 +407,7 @@ export function* findRecoveryFrom(
   run: Run,
   from_ms: number,
 ): Generator<undefined, Recovery | undefined> {
-  const down = isCutShort(cluster, run) ? [] : servicesDownIn(cluster, run);
-  return down.length > 0 ? (yield* new RecoverySearch(cluster, run, down, from_ms).find()).recovery : undefined;
+  return (yield* searchFrom(cluster, run, from_ms)).recovery;
 }
 
 /** Like {@link findRecovery}, in slices of some milliseconds. */

@@ -21,6 +21,7 @@ export function interventionAction(order: Intervention, time_ms: number): TimedA
     case 'online group':
       return naming('GROUP', order.role);
     case 'start virtual_machine':
+    case 'restart virtual_machine':
       return naming('VIRTUAL_MACHINE', order.machine);
     case 'planned failover':
     case 'move group': {

@@ -43,6 +43,7 @@ export type OutageReason =
 /** Checks whether an action takes something away. The end of an outage can follow from one, but the service did not wait for it. */
 export function isDisrupting({ action, subject }: TraceEvent): boolean {
   const verb = action?.phrase.verb ?? '';
+  if (action?.phrase.form === 'restart virtual_machine') return true;
   const verbs = subject.kind === 'node' ? ['stop', 'shutdown', 'restart'] : [];
   return ['fail', 'crash', 'isolate', 'disconnect', 'partition', ...verbs].includes(verb);
 }
@@ -52,6 +53,16 @@ export function movesPendingRole(run: Run, action: TraceEvent): boolean {
   if (formOf(action) !== 'move group') return false;
   const before = historyOf(run).at(action.id - 1);
   return before.get('group', action.subject.name, 'state') === 'pending';
+}
+
+/** Checks whether an action restarts a guest, and so ends the outage of a workload that had failed in it. */
+export function restartsFailedWorkload(
+  { events }: Run,
+  action: TraceEvent,
+  { subject, began, ended }: Outage,
+): boolean {
+  if (formOf(action) !== 'restart virtual_machine' || subject.kind !== 'workload') return false;
+  return eventOf(events, began ?? 0)?.to === 'failed' && actionBehind(events, ended) === action;
 }
 
 function retryBehind({ events }: Run, { from_ms, ended }: Outage) {
@@ -81,13 +92,14 @@ function howItEnded(run: Run, service: Service | undefined, outage: Outage): Out
     return action && action.time_ms > from_ms && action !== actionBehind(run.events, began) ? action : undefined;
   };
   const [action, retry] = [laterActionBehind(ended), retryBehind(run, outage)];
+  const helps = action && (!isDisrupting(action) || restartsFailedWorkload(run, action, outage));
   return {
     kind: 'interrupted',
     unreachable: outage.reason,
     waitFor,
     // A reason with names is that of a resource on the node of its role.
     rejection: waits.flatMap(({ why, names }) => (isPlacementReason(why) && !names ? why : [])).at(-1),
-    awaitedAction: action && !retry && !isDisrupting(action) && !movesPendingRole(run, action) ? action : undefined,
+    awaitedAction: helps && !retry && !movesPendingRole(run, action) ? action : undefined,
     retry,
     laterFailure: laterActionBehind(waitFor('guest_quorum')?.event),
     movedTo: newOwnerOf(run, service, outage),

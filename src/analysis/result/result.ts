@@ -38,7 +38,13 @@ import { startingForms } from './late-starts';
 import { allConcerns, markOf, type Concern, type Mark } from './mark';
 import { runsWithOtherVotes } from './other-votes';
 import { poolLossesIn } from './pool-losses';
-import { endsOutageOfFailure, movesPendingRole, outageReason, type OutageReason } from './reasons';
+import {
+  endsOutageOfFailure,
+  movesPendingRole,
+  outageReason,
+  restartsFailedWorkload,
+  type OutageReason,
+} from './reasons';
 import { exceededRtos } from './rto';
 
 export type { Mark };
@@ -142,6 +148,8 @@ function isRecoveryStep(run: Run, action: TraceEvent): boolean {
   const form = formOf(action);
   if (form === 'force quorum' || form === 'force failover') return true;
   if (form === 'move group') return !movesPendingRole(run, action) && isMoveToRecover(run, action);
+  if (form === 'restart virtual_machine')
+    return run.outages.some((outage) => restartsFailedWorkload(run, action, outage));
   if (form !== 'start node') return startingForms.includes(form) && endsOutageOfFailure(run, action);
   return historyOf(run).at(action.id).get('node', action.subject.name, 'state') === 'quarantined';
 }

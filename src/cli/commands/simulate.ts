@@ -115,7 +115,7 @@ function recoveryJson(cluster: Cluster, recovery: Recovery): object {
       commands: stepInstruction(situation, [step]).commands,
       data_loss: step.mayLoseData,
     })),
-    restores: recovery.restores.map(({ name }) => name),
+    restores: [...recovery.restores, ...recovery.restoredWorkloads].map(({ name }) => name),
     stays_down: recovery.staysDown.map(({ name }) => name),
   };
 }

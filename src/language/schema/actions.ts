@@ -180,6 +180,11 @@ const forms = [
     doc: 'The virtual machine is started.',
   },
   {
+    id: 'restart virtual_machine',
+    pattern: 'restart virtual_machine VIRTUAL_MACHINE',
+    doc: 'The guest shuts down and boots again, as after its updates. Its resource stays online, so the cluster counts no failure.',
+  },
+  {
     id: 'save virtual_machine',
     pattern: 'save virtual_machine VIRTUAL_MACHINE',
     doc: 'The state of the virtual machine is saved.',

@@ -14,6 +14,7 @@ import {
   type Failover,
   type ForcedQuorum,
   type Intervention,
+  type RestartedGuest,
   type StartedNode,
 } from '../../simulation/cluster/interventions';
 import { distinct, groupBy } from '../../util/arrays';
@@ -84,6 +85,10 @@ function startMachineInstruction({ version, nodes, virtualMachines }: Cluster, m
   });
 }
 
+function restartCaution({ machine, workloads }: RestartedGuest): string {
+  return `First try to start ${formatSome(workloads)} in the guest: the restart interrupts everything in ${machine}.`;
+}
+
 /** Returns the instruction that carries out some steps, without their checks. */
 export function stepInstruction(situation: Situation, alike: Alike): Instruction {
   const { cluster } = situation;
@@ -119,6 +124,14 @@ export function stepInstruction(situation: Situation, alike: Alike): Instruction
       return startRoleInstruction(cluster, step.role);
     case 'start virtual_machine':
       return startMachineInstruction(cluster, step.machine);
+    case 'restart virtual_machine':
+      return instruction({
+        title: `Restart ${step.machine}`,
+        text: restartCaution(step),
+        // Restart-VM would reset the guest without a shutdown.
+        ...inPowerShell(`${step.machine} itself, not on its host`, ['Restart-Computer -Confirm']),
+        expect: `${namesWithVerb(step.workloads, 'runs', 'run')} again.`,
+      });
   }
 }
 
@@ -261,6 +274,7 @@ function cautionOf(cluster: Cluster, alike: Alike): string {
   const [step] = alike;
   if (step.kind === 'force failover') return describeRisk(cluster, step, alike);
   if (step.kind === 'move group') return `Live, to free memory for ${step.waiting}.`;
+  if (step.kind === 'restart virtual_machine') return restartCaution(step);
   if (step.kind !== 'force quorum') return '';
   const missing = missingNodes(cluster, step);
   return paragraph(

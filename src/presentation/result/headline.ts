@@ -93,10 +93,10 @@ function whyDown(run: Run, result: RunResult): readonly string[] {
 /** Ends the headline of a result for which there are steps. */
 function describeHelp(recovery: Recovery | undefined): string {
   if (!recovery) return '';
-  const { restores, staysDown } = recovery;
+  const { restores, restoredWorkloads, staysDown } = recovery;
   return staysDown.length === 0
     ? ' until an administrator acts'
-    : `; an administrator can bring back ${formatSubjects(restores)}`;
+    : `; an administrator can bring back ${formatSubjects([...restores, ...restoredWorkloads])}`;
 }
 
 /** `brief`: the headline without what an administrator can do, and with a count for several names. */

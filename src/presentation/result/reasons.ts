@@ -107,7 +107,8 @@ export function describeOutageReason(run: Run, { service, outages }: Affected, r
     case 'not_recorded':
       return outages.at(-1)?.to_ms === null ? 'the saved simulation does not say why' : 'was down for a time';
     case 'interrupted': {
-      if (reason.waitFor('machine')) return 'started after its virtual machine';
+      const awaitedRestart = reason.awaitedAction && formOf(reason.awaitedAction) === 'restart virtual_machine';
+      if (reason.waitFor('machine') && !awaitedRestart) return 'started after its virtual machine';
       if (reason.retry && reason.waitFor('threshold')) return `waited at its failover threshold${count}`;
       if (reason.retry) return describeRetry(reason.retry) + count;
       if (service?.kind === 'nlb_cluster' && !reason.awaitedAction) return 'had too few members for a time';

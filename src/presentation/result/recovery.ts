@@ -96,7 +96,8 @@ export function* recoveryView(cluster: Cluster, run: Run): Generator<undefined, 
   const situation = situationAfter(cluster, recovered, recovery?.restores ?? []);
   const followUps = describeFollowUps(situation, [...(yield* takenSteps(cluster, run)), ...(recovery?.steps ?? [])]);
   const causes = run.input.actions.length - runResult(cluster, run).recoverySteps.length;
-  const isInRunbook = causes === 1 && failuresInEffect(run).length === 1;
+  const failures = failuresInEffect(run);
+  const isInRunbook = causes === 1 && failures.length === 1 && failures[0]?.phrase.form !== 'fail workload';
   if (!recovery)
     return repairs === '' && followUps.length === 0 ? null : { plan: null, repairs, copies, isInRunbook, followUps };
   const { headline, sentence } = describeResult(cluster, run, recovery);

@@ -1,5 +1,6 @@
 /** What an administrator can order when the cluster does not help itself. Only orders that would be carried out are listed. */
 import type { Replica } from '../../model/elements';
+import { groupBy } from '../../util/arrays';
 import { mayForceGroupFailover, riskOfGroupFailover } from '../groups/availability-groups';
 import { mayMove } from '../groups/moves';
 import { staysOffline } from '../questions/groups';
@@ -67,12 +68,20 @@ export interface StartedNode {
   readonly state: 'stopped' | 'quarantined' | 'shut down';
 }
 
+/** Restarts a guest, so that its failed workloads start again. */
+export interface RestartedGuest {
+  readonly kind: 'restart virtual_machine';
+  readonly machine: string;
+  readonly workloads: readonly string[];
+}
+
 /** Names are as declared. */
 export type Intervention =
   | ForcedQuorum
   | Failover
   | MoveForMemory
   | StartedNode
+  | RestartedGuest
   | { readonly kind: 'resume node'; readonly node: string }
   | { readonly kind: 'online group'; readonly role: string }
   /** For a virtual machine outside the cluster. */
@@ -242,6 +251,15 @@ function stoppedMachines(engine: Engine): readonly Intervention[] {
     .map(({ run }) => ({ kind: 'start virtual_machine', machine: run.subject.name }));
 }
 
+function guestRestarts({ cluster, recorder: { state } }: Engine): readonly RestartedGuest[] {
+  const failed = cluster.workloads.all.filter(({ name }) => state.get('workload', name, 'state') === 'failed');
+  return [...groupBy(failed, ({ machine }) => cluster.virtualMachines.get(machine))].flatMap(([machine, workloads]) =>
+    machine && state.get('virtual_machine', machine.name, 'state') === 'serving'
+      ? { kind: 'restart virtual_machine', machine: machine.name, workloads: workloads.map(({ name }) => name) }
+      : [],
+  );
+}
+
 /** Returns the orders that would be carried out now. Those for nodes and quorum only exist for the host cluster. */
 export function possibleInterventions(engine: Engine): readonly Intervention[] {
   const clusters = [engine, ...engine.guests.all().map((guest) => guest.engine)];
@@ -252,5 +270,6 @@ export function possibleInterventions(engine: Engine): readonly Intervention[] {
     ...clusters.flatMap(groupFailovers),
     ...clusters.flatMap(offlineRoles),
     ...stoppedMachines(engine),
+    ...guestRestarts(engine),
   ];
 }

@@ -39,7 +39,7 @@ type Follow = (guest: GuestRun, member: GuestMember, cause: number) => void;
 function conditionOf(host: Engine, { machine }: GuestMember): MachineCondition {
   if (machine.condition !== 'leaving') return machine.condition;
   const resource = host.resources.get(machine.machine.key);
-  return !resource || resource.state === 'offline_pending' ? 'leaving' : 'shut_down';
+  return !resource || resource.state === 'online' || resource.state === 'offline_pending' ? 'leaving' : 'shut_down';
 }
 
 /** Stops the node without notice: the others detect it by missed heartbeats. `how` ends a sentence. */

@@ -124,7 +124,8 @@ function timeLeft({ now }: Engine, task: Task | undefined): number {
 /** Stops the workloads of a virtual machine after the event `cause`, in which it stopped. */
 export function machineStops(engine: Engine, run: MachineRun, cause: number, how: MachineStop = 'dies'): void {
   const isKept = how === 'freezes';
-  if (isKept) run.bootLeft = timeLeft(engine, run.booting);
+  // A guest that shuts down to restart has its whole boot ahead.
+  if (isKept) run.bootLeft = timeLeft(engine, run.booting) + (run.condition === 'leaving' ? run.bootTime : 0);
   cancel(run.booting);
   cancel(run.pauseEnd);
   if (engine.cluster.domainLoss && run.condition === 'serving') engine.infrastructure.stoppedMachines.add(run);
@@ -197,10 +198,12 @@ function finishBoot(engine: Engine, run: MachineRun, restored: boolean, cause: n
 export function machineStarts(engine: Engine, run: MachineRun, restored: boolean, cause: number): void {
   cancel(run.pauseEnd);
   const boot = bootTimeOf(run, restored);
-  if (boot === 0) {
-    finishBoot(engine, run, restored, cause);
-    return;
-  }
+  if (boot === 0) finishBoot(engine, run, restored, cause);
+  else bootGuest(engine, run, boot, cause);
+}
+
+/** Lets the guest boot for `boot` ms. */
+export function bootGuest(engine: Engine, run: MachineRun, boot: number, cause: number): void {
   run.condition = 'starting';
   run.lastEvent = cause;
   run.booting = schedule(engine, boot, { class: 'timer' }, () => {

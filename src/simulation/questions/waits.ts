@@ -246,14 +246,19 @@ function whyDown(host: Engine, engine: Engine, group: GroupRun, needed: readonly
   );
 }
 
+/** In a virtual machine that keeps running, the guest only shuts down to restart. */
+function isGuestStarting(machine: MachineRun | undefined): boolean {
+  return machine?.condition === 'starting' || machine?.condition === 'leaving';
+}
+
 /** Returns why clients cannot use a virtual machine that runs; undefined if they can. */
 function whyNotServing(engine: Engine, machine: MachineRun | undefined): Reason | undefined {
   if (machine && engine.cutOffMachines.has(machine)) return { why: 'cut_off' };
-  return machine?.condition === 'starting' ? starting : undefined;
+  return isGuestStarting(machine) ? starting : undefined;
 }
 
 function whyNotFound(machine: MachineRun | undefined): Reason {
-  return machine?.condition === 'starting' ? starting : { why: 'reconnect' };
+  return isGuestStarting(machine) ? starting : { why: 'reconnect' };
 }
 
 /** Returns a resource and all that it depends on, which is nearly always its whole group. */

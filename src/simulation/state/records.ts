@@ -360,7 +360,7 @@ export interface MachineRun {
   paused: boolean;
   /** When it will have been paused for too long. */
   pauseEnd: Task | undefined;
-  /** Planned end of its boot. */
+  /** Planned end of its boot, or of the shutdown with which a restart begins. */
   booting: Task | undefined;
   /** The rest of its boot when its state was last kept, ms. */
   bootLeft: number;

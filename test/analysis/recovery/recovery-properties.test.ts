@@ -19,7 +19,8 @@ it('restores what it says, with steps that are not refused', { timeout: 600_000 
     const [cluster, run] = runOf(design, actions.join(';'));
     const recovery = findRecovery(cluster, run);
     if (!recovery) return;
-    const { steps, restores, staysDown } = recovery;
+    const { steps, staysDown } = recovery;
+    const restores = [...recovery.restores, ...recovery.restoredWorkloads];
     for (const { kind } of steps) kinds.add(kind);
     const start_ms = steps[0]?.action.time_ms ?? 0;
     const lines = steps.map(({ action }, index) => `at ${start_ms + index * stepInterval_ms}ms ${action.text}`);

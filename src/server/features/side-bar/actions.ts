@@ -30,6 +30,7 @@ const patterns: Readonly<Record<string, Partial<Record<ElementAction, string>>>>
     fail: 'crash virtual_machine {}',
     repair: 'start virtual_machine {}',
     shutDown: 'stop virtual_machine {}',
+    restart: 'restart virtual_machine {}',
   },
   group: { repair: 'online group {}' },
   resource: { repair: 'online resource {}' },

@@ -80,6 +80,7 @@ const actions = {
       ['crash virtual_machine {}', '{} crashes'],
       ['stop virtual_machine {}', '{} is stopped outside the cluster'],
       ['save virtual_machine {}', '{} is saved outside the cluster'],
+      ['restart virtual_machine {}', '{} restarts'],
     ],
     whileOff: [['start virtual_machine {}', '{} is started']],
   },

@@ -89,6 +89,7 @@ const examples: Readonly<Record<string, readonly [action: string, ...before: rea
   'crash virtual_machine': ['crash virtual_machine VM1'],
   'stop virtual_machine': ['stop virtual_machine VM1'],
   'start virtual_machine': ['start virtual_machine VM1', 'offline group VM1'],
+  'restart virtual_machine': ['restart virtual_machine VM1'],
   'save virtual_machine': ['save virtual_machine VM1'],
   'fail workload': ['fail workload Orders'],
   'repair workload': ['repair workload Orders', 'fail workload Orders'],
