@@ -213,15 +213,17 @@ function indentedText({ declaration }: VirtualMachine, span: Span, changes: read
 }
 
 /** Describes the changes as short phrases, for the confirmation and for the notification afterwards. */
-export function summarizeHighAvailability({ target, disks, parts, edits }: HighAvailabilityChange): readonly string[] {
+export function summarizeHighAvailability(plan: HighAvailabilityChange): readonly string[] {
+  const { target, disks, parts, edits } = plan;
   if (!target || edits.length === 0) return [];
   const group =
     target.kind === 'existing'
       ? `Role ${target.name}, which already has the disks`
       : `New role ${target.name}${target.owner ? `, owned by ${target.owner.name}` : ''}`;
+  const host = plan.machine.values.host?.name ?? `the node of ${plan.machine.name}`;
   return [
     group,
-    ...disks.map(({ name }) => `Disk ${name}, from Available Storage, as a resource of the role`),
+    ...disks.map(({ name }) => `Disk ${name}, from Available Storage, which must be online on ${host}`),
     ...parts.flatMap(({ machine, shared, configuration, providers, paths }) => [
       ...(configuration?.path === undefined
         ? []

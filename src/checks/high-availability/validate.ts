@@ -5,7 +5,7 @@ import { atVersion, isAtLeast, type ByVersion, type Version } from '../../langua
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Disk, VirtualMachine, Group } from '../../model/elements';
 import { machineMb, nodeMb } from '../../model/memory';
-import { nodesWithPath, possibleOwners } from '../../model/owners';
+import { isPlacedByLoad, nodesWithPath, possibleOwners, startingNode } from '../../model/owners';
 import { hasSwitch } from '../../model/virtual-switches';
 import { formatList } from '../../util/text';
 import type { Checked } from '../facts/types';
@@ -96,16 +96,30 @@ function checkMachine(design: Checked, parts: MachineParts, draft: PlanDraft, ad
 
 /** Checks the current host of a virtual machine and the owner of its future group. */
 function checkHost({ cluster }: Checked, machine: VirtualMachine, { target }: PlanDraft, addCheck: AddCheck): void {
+  const message = describeOtherOwner(cluster, machine, target);
+  if (message !== undefined) addCheck('warning', message, writtenValueOf(machine, 'host'));
+}
+
+/** A disk is only online on its owner. Returns undefined if that is the host of the virtual machine, or it has no host. */
+export function describeOtherOwner(
+  cluster: Cluster,
+  machine: VirtualMachine,
+  target: TargetGroup | undefined,
+): string | undefined {
   const host = cluster.nodes.get(machine.values.host?.key);
-  const owner = target?.kind === 'existing' ? cluster.nodes.get(target.group.values.owner?.key) : target?.owner;
-  if (!host || !owner || host === owner) return;
-  const owns =
-    target?.kind === 'existing' ? `owns role ${target.name} with its disks` : `will own the role with its disks`;
-  addCheck(
-    'warning',
-    `${machine.name} is on ${host.name}, but ${owner.name} ${owns}: the cluster will start it on ${owner.name}.`,
-    writtenValueOf(machine, 'host'),
-  );
+  if (!host || !target) return undefined;
+  const owner = target.kind === 'existing' ? startingNode(cluster, target.group) : target.owner;
+  if (owner?.key === host.key) return undefined;
+  const where = `${machine.name} is on ${host.name}`;
+  if (target.kind === 'new') {
+    return (
+      owner &&
+      `${where}, but ${owner.name} will own the role with its disks: the cluster will start it on ${owner.name}.`
+    );
+  }
+  if (!owner && !isPlacedByLoad(cluster, target.group)) return undefined;
+  const owns = owner ? `${owner.name} owns` : 'another node may own';
+  return `${where}, but ${owns} role ${target.name} with its disks. Put both on one node.`;
 }
 
 /** Checks whether every possible owner can host the whole group. */

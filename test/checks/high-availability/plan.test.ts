@@ -282,11 +282,6 @@ virtual_machine P { memory = 1GB  vhd "F:\\p.vhd" { kind = differencing  parent 
       [],
     ],
     [
-      'that its host is not the owner of the disks',
-      `${base}${goodGroup('VM1', 'LUN1', 'F:')}virtual_machine A { memory = 1GB  state = off  host = HV-02  vhd "F:\\a.vhd" }\n`,
-      ['A is on HV-02, but HV-01 owns role VM1'],
-    ],
-    [
       'that what comes along lives elsewhere',
       `${base}virtual_machine A { memory = 1GB  state = off  host = HV-02  vhd "F:\\a.vhd" }
 virtual_machine B { memory = 1GB  state = off  host = HV-01  vhd "F:\\b.vhd" }\n`,
@@ -314,13 +309,30 @@ virtual_machine B { memory = 1GB  state = off  host = HV-01  vhd "F:\\b.vhd" }\n
     });
   });
 
+  it.each([
+    ['2008', 'owner = HV-01', 'HV-01 owns'],
+    ['2008', 'owner = HV-02', undefined],
+    ['2008', '', 'HV-01 owns'],
+    ['2022', 'preferred_owners = [HV-01]', 'HV-01 owns'],
+    ['2022', 'preferred_owners = [HV-02]', undefined],
+    ['2022', '', 'another node may own'],
+  ])('notices who owns the disk on %s, in a role with "%s"', (version, setting, owns) => {
+    const role = goodGroup('VM1', 'LUN1', 'F:').replace('owner = HV-01', setting);
+    const machine = 'virtual_machine A { memory = 1GB  state = off  host = HV-02  vhd "F:\\a.vhd" }\n';
+    const text = base.replace('2008', version) + role + machine;
+    const warning = owns && `A is on HV-02, but ${owns} role VM1 with its disks. Put both on one node.`;
+    const { finding } = findingOf(text, code);
+    expect(planOf(text, 'A').checks[0]?.message).toBe(warning);
+    expect(finding.detail).toBe(warning);
+  });
+
   it('describes the new configuration, with names as in the file', () => {
     const text = `${base}virtual_machine "A *b*" { memory = 1GB  state = off  host = HV-01  vhd "F:\\a.vhd" }
 virtual_machine B { memory = 1GB  state = off  vhd "F:\\b.vhd" }\n`;
     const plan = planOf(text, 'A *b*');
     expect(summarizeHighAvailability(plan)).toEqual([
       'New role Virtual Machine(1), owned by HV-01',
-      'Disk LUN1, from Available Storage, as a resource of the role',
+      'Disk LUN1, from Available Storage, which must be online on HV-01',
       'Configuration resource A *b* Configuration, with the file F:\\A *b*.xml, which depends on LUN1',
       'Virtual machine A *b*, which depends on A *b* Configuration and LUN1',
       'Configuration resource B Configuration, with the file F:\\B.xml, which depends on LUN1',

@@ -5,6 +5,7 @@ import type { VirtualMachine } from '../../../model/elements';
 import type { Checked } from '../../facts/types';
 import { disksOfContents } from '../../high-availability/parts';
 import { planHighAvailability, type HighAvailabilityChange } from '../../high-availability/plan';
+import { describeOtherOwner } from '../../high-availability/validate';
 import { ruleThresholds, formatSomeNames } from '../../phrases';
 import { diskHomeOf } from '../../queries/disks';
 import { standaloneMachinesIn } from '../../queries/elements';
@@ -45,7 +46,11 @@ function unprotected(design: Checked, machine: VirtualMachine): Found {
   }
   const plan = planHighAvailability(design, machine);
   const obstacle = plan.checks.find(({ severity }) => severity === 'error');
-  if (!obstacle) return { ...found, fixes: plan.edits.length > 0 ? [makeHighlyAvailable(plan)] : [] };
+  if (!obstacle) {
+    const fixes = plan.edits.length > 0 ? [makeHighlyAvailable(plan)] : [];
+    const detail = describeOtherOwner(design.cluster, machine, plan.target);
+    return { ...found, fixes, ...(detail !== undefined && { detail }) };
+  }
   return {
     ...found,
     detail: `It cannot be made so yet. ${obstacle.message}`,
