@@ -69,6 +69,7 @@ export interface TimelineRow {
   readonly mayLoseData?: true;
   /** The total outage: a duration, `none` or `stays down`. Empty for elements without outages, such as nodes. */
   readonly outage: string;
+  readonly hasOutage?: true;
   /** The rows into which a merged row unfolds. */
   readonly members?: readonly TimelineRow[];
 }

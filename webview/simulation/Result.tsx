@@ -54,7 +54,7 @@ function staysDown({ view }: RunState): boolean {
 
 function mayHaveRemedies(run: RunState): boolean {
   if (staysDown(run) || run.view?.phases.at(-1)?.state === 'warning') return true;
-  return run.view?.rows.some(({ outage }) => !['', 'none', 'not tested'].includes(outage)) === true;
+  return run.view?.rows.some(({ hasOutage }) => hasOutage) === true;
 }
 
 function BestRemedy({ run, send }: RunProps): VNode | null {

@@ -222,7 +222,7 @@ function withOutage({ outage_ms, isPartial, isLongest, members, ...own }: Row): 
   const row = { ...own, ...(members && { members: members.map(withOutage) }) };
   if (outage_ms === 0 && endsUntested(row)) return { ...row, outage: stateLook('not_tested').word };
   const total = outage_ms === undefined ? '' : formatOutageTotal(outage_ms, isPartial);
-  return { ...row, outage: isLongest ? `up to ${total}` : total };
+  return { ...row, outage: isLongest ? `up to ${total}` : total, ...((outage_ms ?? 0) > 0 && { hasOutage: true }) };
 }
 
 /** Shows the outage that an administrator ends at a step as one bar. */
