@@ -16,7 +16,7 @@ import { isPartlyConnected } from './queries/disks';
 /** These areas are about how a value is written, and not about the disk that it leads to. */
 const areasOfText = /^(?:language|value|version)\//;
 
-/** These rules judge each path alone and report at that path, so the place tells the cause. */
+/** These rules judge each path alone and report at that path, so the place of a finding identifies its cause. */
 const codesOfOnePath = ['storage/guid-mismatch', 'storage/path-not-clustered', 'storage/unknown-volume'];
 
 function hasPath(resource: Resource): resource is VirtualMachine {

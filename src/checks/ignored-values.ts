@@ -10,7 +10,7 @@ import { memoize } from '../util/memoize';
 import { analysisFinding } from './codes';
 import { copyDefaultToFiles, hasItemLike } from './edits/defaults';
 import type { BlockAt } from './edits/text';
-import { filesOf } from './queries/design-files';
+import { filesOf } from './queries/elements';
 import { checksFor } from './rule-index';
 import { canceledDefaults } from './rules/value/without-effect';
 import { checkDeclaration, designWithFacts } from './run-rules';

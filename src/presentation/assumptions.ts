@@ -86,7 +86,7 @@ export function leftOut(text: string): Assumption {
 }
 
 export function describeFirstOwners({ condition }: Cluster): string {
-  return condition ? 'the present owners' : 'the owners of the design';
+  return condition ? 'the current owners' : 'the owners of the design';
 }
 
 /** A large design is not verified again after the restart of each node. */

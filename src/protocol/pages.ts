@@ -37,7 +37,7 @@ export interface PlaceMessage {
   readonly line: number;
 }
 
-/** A question such as `Why not 5?`, and its answer. */
+/** A question, and its answer. */
 export interface PlanReason {
   readonly question: string;
   readonly text: string;

@@ -101,7 +101,7 @@ export function* findMoreMemory(
 }
 
 /** Adds a node with the size of another, by default the largest. No drives are added, so the volumes keep their resiliency. */
-export function furtherNodeOption(cluster: Cluster, like?: string): HardwareOption {
+export function additionalNodeOption(cluster: Cluster, like?: string): HardwareOption {
   const extended = withOneMoreNode(cluster, like);
   const kept = new Map(resiliencyChanges(cluster, extended).map(({ disk, before }) => [disk.key, before]));
   const target = withPoolVolumeValues(extended, ({ key, values }) => ({
@@ -112,13 +112,13 @@ export function furtherNodeOption(cluster: Cluster, like?: string): HardwareOpti
 }
 
 /** Finds the smallest further node with which the design passes a test. */
-export function* findFurtherNode(
+export function* findAdditionalNode(
   cluster: Cluster,
   test: HardwareTest,
 ): Generator<Progress, HardwareOption | undefined, undefined> {
   const passes = yield* throughGrowth(cluster, test);
   for (const { key } of unique(cluster.nodes.all, nodeMb).toSorted((left, right) => nodeMb(left) - nodeMb(right))) {
-    const option = furtherNodeOption(cluster, key);
+    const option = additionalNodeOption(cluster, key);
     if (yield* passes(option.target)) return option;
   }
   return undefined;

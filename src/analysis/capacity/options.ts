@@ -95,6 +95,10 @@ function formatNeeded({ needs }: NodeNeed): string {
   return formatMemory(soldMemoryMb((needs?.memory ?? 0) / bytesPerMb));
 }
 
+function formatHardware(node: NodeNeed): string {
+  return formatList([formatNeeded(node), ...present(node.needs?.cores).map((count) => formatCount(count, 'core'))]);
+}
+
 function memoryTitle(nodes: readonly NodeNeed[]): string {
   const raised = nodes.filter(({ has, needs }) => has?.memory !== needs?.memory);
   const sizes = [...groupBy(raised, formatNeeded)].map(
@@ -113,11 +117,13 @@ function nodesTitle(cluster: Cluster, kind: HardwareOption['kind'], nodes: reado
   if (kind === 'other_owners') return 'Give the roles other owners';
   if (kind === 'more_memory') return memoryTitle(nodes);
   const bought = nodes.filter(({ has, needs }) => needs && (kind === 'equal_nodes' || !has));
-  const cores = bought.flatMap(({ needs }) => present(needs?.cores)).map((count) => formatCount(count, 'core'));
-  const sizes = formatList(distinct([...bought.map(formatNeeded), ...cores]));
-  if (kind === 'equal_nodes') return `Use ${formatCount(bought.length, 'node')} of ${sizes}`;
-  const added = bought.length === 1 ? `node ${formatNames(bought)}` : formatCount(bought.length, 'node');
-  return hasEqualNodes(cluster) ? `Add ${added}` : `Add ${added} with ${sizes}`;
+  const sizes = [...groupBy(bought, formatHardware)].map(([size, alike]) => {
+    const count = formatCount(alike.length, 'node');
+    if (kind === 'equal_nodes') return `${count} of ${size}`;
+    const added = alike.length === 1 ? `node ${formatNames(alike)}` : count;
+    return hasEqualNodes(cluster) ? added : `${added} with ${size}`;
+  });
+  return `${kind === 'equal_nodes' ? 'Use' : 'Add'} ${sizes.join(', and ')}`;
 }
 
 export function hardwareOption(cluster: Cluster, kind: HardwareOption['kind'], target: Cluster): HardwareOption {

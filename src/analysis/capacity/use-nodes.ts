@@ -18,6 +18,7 @@ import type { HostsNeeded } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { findGivenUp, lossesToday, type GivenUp } from './location-losses';
 import { keptTargets, type LostTarget } from './lost-targets';
+import type { PurchaseOption } from './options';
 import { findUnmetTargets } from './missed-targets';
 import type { MissingSetting } from './missing-settings';
 import { perCoreOf } from './new-nodes';
@@ -146,4 +147,8 @@ export function* useNodes(
     distinct([...(yield* lossesToday(old, spreadKinds(old))), ...(answer.kept ?? [])]),
   );
   return { ...result, givenUp, brokenScenarios: broken.map(({ name }) => name) };
+}
+
+export function applyOption(design: Design, { answer, target }: PurchaseOption): ReturnType<typeof useNodes> {
+  return useNodes(design, { ...answer, built: target });
 }

@@ -12,7 +12,7 @@ import {
   comparedServices,
   type FailureKind,
   isCopyUseless,
-  isWayKnown,
+  isMethodKnown,
   measures,
   type RecoveryCase,
   type RecoveryTable,
@@ -49,7 +49,7 @@ function worseAspects(own: Cell, other: Cell): readonly Aspect[] {
   if (isUnrecoverable(other.way) || (isCopyUseless(other.way.option) && !isCopyUseless(own.way.option))) {
     // Any copy is a gain, even if little is known about it.
     const { option } = own.unknown;
-    return isWayKnown(option) || option.copy ? [] : ['unknown'];
+    return isMethodKnown(option) || option.copy ? [] : ['unknown'];
   }
   const outage_ms = own.downtime.option.downtime.ms;
   const other_ms = other.downtime.option.downtime.ms;
@@ -63,13 +63,13 @@ function worseAspects(own: Cell, other: Cell): readonly Aspect[] {
 }
 
 /**
- * Two lower bounds are compared as they are, but zero is no bound. A figure that has become known says nothing about its
+ * Two lower bounds are compared as they are, unless one is zero. A figure that has become known says nothing about its
  * lower bound.
  */
 function isCertainlyWorse(aspect: Aspect, own: Cell, other: Cell): boolean {
   const { option } = other.unknown;
   if (aspect === 'unknown') return true;
-  if (aspect === 'way') return isWayKnown(option) || !isWayKnown(own.way.option) || option.copy !== undefined;
+  if (aspect === 'way') return isMethodKnown(option) || !isMethodKnown(own.way.option) || option.copy !== undefined;
   if (!option[aspect].missing) return true;
   return other[aspect].option[aspect].ms > 0 && own.unknown.option[aspect].missing !== undefined;
 }

@@ -68,7 +68,7 @@ export function isCopyUseless({ method, downtime }: RecoveryOption): boolean {
 /** Without these facts, a time is unknown, but the way back is known. */
 const factsOfTimes: readonly MissingFact['kind'][] = ['lag', 'restore_speed', 'size', 'mttr', 'data_size', 'outdated'];
 
-export function isWayKnown({ downtime, dataLoss }: RecoveryOption): boolean {
+export function isMethodKnown({ downtime, dataLoss }: RecoveryOption): boolean {
   return [downtime, dataLoss].every(({ missing }) => !missing || factsOfTimes.includes(missing.kind));
 }
 
@@ -78,7 +78,7 @@ export const measures: Readonly<Record<Aspect, (option: RecoveryOption) => numbe
   downtime: ({ downtime }) => downtime.ms,
   dataLoss: ({ dataLoss }) => dataLoss.ms,
   unknown: (option) =>
-    isWayKnown(option) ? [option.downtime, option.dataLoss].filter(({ missing }) => missing).length : 3,
+    isMethodKnown(option) ? [option.downtime, option.dataLoss].filter(({ missing }) => missing).length : 3,
 };
 
 export function cellOf(table: RecoveryTable, kind: FailureKind, service: Member): Cell {

@@ -11,10 +11,10 @@ import { resiliencyChanges } from '../../model/resiliency';
 import { distinct, present, sumBy } from '../../util/arrays';
 import { paragraph } from '../../util/text';
 import {
-  findFurtherNode,
+  findAdditionalNode,
   findMissingHardware,
   findMoreMemory,
-  furtherNodeOption,
+  additionalNodeOption,
   type HardwareTest,
 } from '../capacity/missing-hardware';
 import type { HardwareOption } from '../capacity/options';
@@ -24,6 +24,7 @@ import { spreadKinds } from '../capacity/tolerance';
 import { withRolesOf } from '../capacity/variants';
 import { FailureSimulator } from '../failures/simulator';
 import type { Work } from '../questions/trials';
+import { hasOvercommittedNode } from '../rules/tolerance';
 import type { RemedyContext, RemedyKind } from './context';
 import { attributePrices } from './prices';
 import type { Remedy } from './remedy';
@@ -62,7 +63,7 @@ function* purchasesOfCapacity(design: Design, choices: SizingChoices, passes: Ha
   for (const option of options) {
     if (option.kind === 'nothing' || option.kind === 'equal_nodes' || option.answer.corrections) continue;
     const asOwned = withRolesOf(cluster, option.target);
-    const keepsOwners = yield* passes(asOwned);
+    const keepsOwners = !hasOvercommittedNode(new FailureSimulator(asOwned)) && (yield* passes(asOwned));
     if (keepsOwners || (yield* passes(withOwnersOf(option.target, asOwned))))
       remedies.push(asRemedy(design, option, keepsOwners));
   }
@@ -83,7 +84,7 @@ export function* findPurchases(
   if (ordered.length > 0) return ordered;
   const options = [
     ...present(yield* findMoreMemory(cluster, passes)),
-    ...present(yield* findFurtherNode(cluster, passes)),
+    ...present(yield* findAdditionalNode(cluster, passes)),
   ];
   return options.map((option) => asRemedy(design, option, true)).filter(({ edits }) => edits.length > 0);
 }
@@ -109,7 +110,7 @@ export function* nodesForQuorum({ design, cluster, runs, sizing }: RemedyContext
 /** Adds a node for its vote, or as an owner of the affected groups. */
 export const anotherNode: RemedyKind = ({ design, cluster, affected, runs }) => {
   if (runs.length === 0) return [];
-  const option = furtherNodeOption(cluster);
+  const option = additionalNodeOption(cluster);
   const remedy = asRemedy(design, option, true);
   if (remedy.edits.length === 0) return [];
   const names = option.nodes.slice(-1).map(({ name }) => writeName(name));

@@ -50,6 +50,13 @@ export interface ToleranceFailures {
   readonly isOvercommitted: boolean;
 }
 
+/** Checks whether a node has too little memory for the roles that start on it. */
+export function hasOvercommittedNode({ cluster, atRest }: FailureSimulator): boolean {
+  return placementSnapshot(cluster, atRest.run.initial).nodes.some(
+    ({ node, groups, freeMb }) => freeMb < 0 && groups.length > 0 && node.values.state !== 'down',
+  );
+}
+
 function shortfallOf(
   counterexample: Outcome,
   { unplaced, places }: PlacementProblem,
@@ -108,9 +115,7 @@ function classify(simulator: FailureSimulator, counterexample: Outcome, found: T
 export function* checkTolerance(simulator: FailureSimulator): Generator<Progress, ToleranceFailures, undefined> {
   const { cluster, services, atRest } = simulator;
   // capacity/node-overcommitted comes first: its fix changes the placement.
-  const isOvercommitted = placementSnapshot(cluster, atRest.run.initial).nodes.some(
-    ({ node, groups, freeMb }) => freeMb < 0 && groups.length > 0 && node.values.state !== 'down',
-  );
+  const isOvercommitted = hasOvercommittedNode(simulator);
   const { counterexamples, isComplete } =
     isFatal(atRest) || services.length === 0 || cluster.tolerates < 1 || isOvercommitted
       ? { counterexamples: [atRest].filter(isFatal), isComplete: true }

@@ -6,7 +6,7 @@ import type { Cluster } from '../../model/cluster';
 import { present } from '../../util/arrays';
 import { copyDefaultToFiles } from '../edits/defaults';
 import { attributeIn, type BlockAt } from '../edits/text';
-import { filesOf } from '../queries/design-files';
+import { filesOf } from '../queries/elements';
 
 export function withDefaultOfOtherFile(cluster: Cluster, { block, declaration }: BlockAt, finding: Finding): Finding {
   const kind = block.keyword.text;

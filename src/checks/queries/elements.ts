@@ -10,6 +10,8 @@ import {
   type VirtualMachine,
   type Volume,
 } from '../../model/elements';
+import { groupBy } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import type { Written } from './syntax';
 
 const none: readonly never[] = [];
@@ -102,3 +104,8 @@ export function blockStating(
 export function machineBlockWith(bound: BoundDeclaration, machine: VirtualMachine, name: string): Written {
   return blockStating(bound, machine, name) ?? bound.defaults.blocks.get('virtual_machine') ?? machine;
 }
+
+/** Returns the declarations of each file of a design. */
+export const filesOf = memoize(({ bound }: Cluster) => [
+  ...groupBy(bound, ({ declaration }) => declaration.file).values(),
+]);

@@ -1,4 +1,4 @@
-/** Tells the server which designs the user has open, so that it compares their edits, and when an edit is undone. */
+/** Reports open designs and undone edits to the server, which compares the edits of these designs. */
 
 import * as vscode from 'vscode';
 import { effectsActionNotification, watchEffectsNotification } from '../../protocol/effects';

@@ -1,11 +1,10 @@
 /** Writes an answer of capacity into a design. With its first nodes, a design also gets what an import gives to new nodes. */
-import { applyOption } from '../../analysis/capacity/apply-option';
 import { drivesInEachNode } from '../../analysis/capacity/drives';
 import { withNodes } from '../../analysis/capacity/first-nodes';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { NodeCounts } from '../../analysis/capacity/node-counts';
 import type { PurchaseOption } from '../../analysis/capacity/options';
-import { useNodes, type NodesNotUsed, type UsedNodes } from '../../analysis/capacity/use-nodes';
+import { applyOption, useNodes, type NodesNotUsed, type UsedNodes } from '../../analysis/capacity/use-nodes';
 import { withWitness } from '../../analysis/capacity/variants';
 import type { Progress } from '../../analysis/progress';
 import { checkDesign } from '../../checks/check';

@@ -1,4 +1,4 @@
-/** The targets that a design misses today, as far as they bear on what to buy. */
+/** The targets that a design misses today, if they affect what to buy. */
 import type { MissedTarget } from '../../analysis/capacity/missed-targets';
 import { formatFailed } from '../../analysis/failures/wording';
 import { formatHolderCount, formatHolders } from '../../analysis/targets/wording';

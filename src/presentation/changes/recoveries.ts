@@ -4,7 +4,7 @@ import {
   type Aspect,
   type FailureKind,
   isCopyUseless,
-  isWayKnown,
+  isMethodKnown,
   measures,
   type RecoveryCase,
 } from '../../analysis/changes/recovery-table';
@@ -16,7 +16,7 @@ import type { EffectLine } from '../../protocol/effect-lines';
 import { distinct } from '../../util/arrays';
 import { describeIf, effectLine } from './line';
 
-/** In the present and in the past, each in the singular and in the plural. */
+/** Present and past tense, each in singular and plural. */
 const verbs = {
   be: { now: ['is', 'are'], before: ['was', 'were'] },
   can: { now: ['cannot', 'cannot'], before: ['could not', 'could not'] },
@@ -86,6 +86,7 @@ export function recoveryLine(alike: AlikeRecoveries, isWorse: boolean): EffectLi
   const current = worstCase(cases, aspect);
   const old = worstCase(oldCases, aspect);
   const isPlural = distinct(services.map(({ name }) => name)).length > 1;
+  const isExample = cases.some(({ fault }) => fault?.key !== current.fault?.key);
   const describe = ({ option }: RecoveryCase, tense: Grammar['tense']): string => {
     const grammar = { tense, isPlural };
     if (kind === 'at_rest') return describeAtRest(option, grammar);
@@ -96,15 +97,16 @@ export function recoveryLine(alike: AlikeRecoveries, isWorse: boolean): EffectLi
       return `${verb('be', grammar)} down for ${isPlural ? 'up to ' : ''}${formatRoundedUp(ms)}`;
     const until = isCopyUseless(option) ? 'despite a copy' : conditionByMethod[option.method];
     const isWorseWay = aspect === 'way' && isWorse === (tense === 'now');
-    return isWorseWay && until ? `${verb('stay', grammar)} down ${until}` : describeDowntime(option, grammar);
+    // Each of several failures may only affect some of the services.
+    const stays = isExample && tense === 'now' ? 'can stay' : verb('stay', grammar);
+    return isWorseWay && until ? `${stays} down ${until}` : describeDowntime(option, grammar);
   };
-  const isExample = cases.some(({ fault }) => fault?.key !== current.fault?.key);
   const condition = isWorse ? describeIf(current.fault, isExample) : describeAnyFailure(kind);
   const who = formatHolders(services, 3);
   const missing = current.option.downtime.missing ?? current.option.dataLoss.missing;
   if (isWorse && aspect === 'unknown' && missing) {
     const figure = current.option.downtime.missing ? 'the downtime of' : 'the loss of data in';
-    const what = isWayKnown(current.option) ? figure : 'the result for';
+    const what = isMethodKnown(current.option) ? figure : 'the result for';
     return effectLine(`${condition}, ${what} ${who} is no longer known.`, describeMissing(missing), current.actions);
   }
   const preemption = isWorse && current.isPreempted ? ', because of preemption' : '';

@@ -22,7 +22,7 @@ function describeRemedy(cluster: Cluster, remedy: QuestionRemedy): string {
   if (remedy.kind === 'memory') return `${remedy.option.title}.`;
   if (remedy.kind === 'failback') {
     const [home, otherHome] = distinct(remedy.roles.map((role) => placementRulesOf(cluster).startOf(role)));
-    const first = home && !otherHome ? home.name : 'the present node of each';
+    const first = home && !otherHome ? home.name : 'the current node of each';
     return `Set auto_failback = true in ${formatRoles(remedy.roles)}, with ${first} first in preferred_owners.`;
   }
   const settings = [...groupBy(remedy.roles, higherPriority)].map(

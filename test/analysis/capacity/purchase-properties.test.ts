@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { applyOption } from '../../../src/analysis/capacity/apply-option';
+import { applyOption } from '../../../src/analysis/capacity/use-nodes';
 import { hostsNeeded } from '../../../src/analysis/capacity/hosts-needed';
 import { withUpgrade } from '../../../src/analysis/capacity/more-memory';
 import { buysHardware, buysNodeHardware, type PurchaseOption } from '../../../src/analysis/capacity/options';
@@ -73,6 +73,13 @@ function expectEnough({ cluster }: Design, title: string): void {
   expect(optionsOf(cluster).map(buysHardware), title).toEqual([false]);
 }
 
+function remediesOf(design: Design) {
+  const trial = verificationTrial();
+  const answer = runToEnd(trial.calculate(design.cluster));
+  const steps = answer && !trial.passes(answer) ? [...findRemedies({ design, answer }, trial)] : [];
+  return steps.flatMap(({ found }) => present(found)).map((found) => ({ ...found.remedy, changed: found.design }));
+}
+
 /** `law` returns the number of cases that it has compared. */
 function checkLaw(law: (design: Design, options: readonly PurchaseOption[]) => number, atLeast: number): void {
   let compared = 0;
@@ -98,16 +105,10 @@ it('after an option, the design survives and capacity orders nothing more', () =
 it('quick fixes and remedies buy what capacity orders', () => {
   checkLaw((design, options) => {
     if (options.length === 0) return 0;
-    const trial = verificationTrial();
-    const answer = runToEnd(trial.calculate(design.cluster));
-    const steps = answer && !trial.passes(answer) ? [...findRemedies({ design, answer }, trial)] : [];
-    const remedies = steps
-      .flatMap(({ found }) => present(found))
-      .map((found) => ({ ...found.remedy, changed: found.design }));
     const fixes = runToEnd(simulationFindings(design))
       .flatMap((finding) => (finding.code.startsWith('capacity/') ? finding.fixes : []))
       .map(({ title, edits }) => ({ title, changed: editedDesign(design, edits) }));
-    const purchases = [...remedies, ...fixes].filter(
+    const purchases = [...remediesOf(design), ...fixes].filter(
       ({ changed }) => hardwareOf(changed.cluster) !== hardwareOf(design.cluster),
     );
     const ordered = options.map(({ title, target }) => `${title}: ${hardwareOf(target)}`);
@@ -117,6 +118,19 @@ it('quick fixes and remedies buy what capacity orders', () => {
     }
     return purchases.length;
   }, 4);
+});
+
+it('a remedy that adds nodes leaves no node overcommitted', () => {
+  const design = designOf(`cluster C { version = "2019"  quorum { witness = "//FS/W" } }
+defaults { node { memory = 32GB  memory_reserve = 4GB } }
+site S0
+site S1
+node N0 { site = S0 }
+node N1 { site = S1 }
+${[24, 4, 24, 4].map((gb, at) => `group V${at} { owner = N${at % 2}  virtual_machine V${at} { memory = ${gb}GB } }`).join('\n')}`);
+  const remedies = remediesOf(design).filter(({ series }) => series === 'node');
+  expect(remedies.map(({ title }) => title)).toEqual(['Add 4 nodes']);
+  for (const { title, changed } of remedies) expectEnough(changed, title);
 });
 
 it('the next smaller size is not enough', () => {

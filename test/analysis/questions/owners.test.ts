@@ -75,7 +75,7 @@ describe.each([
     'a start order',
     shop('APP and DB', '7m', 'starts_after = [DB]'),
     'Does DB return to A after a restart of that node? If not, Shop would be down for 7 min 21 s after the loss of B. Its target is 7 min.',
-    'Set auto_failback = true in DB and APP, with the present node of each first in preferred_owners.',
+    'Set auto_failback = true in DB and APP, with the current node of each first in preferred_owners.',
   ],
   [
     'a single cable',

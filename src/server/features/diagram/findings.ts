@@ -42,7 +42,7 @@ export function shapeFindingOf({ documents }: Design, finding: Finding): ShapeFi
   return range && { severity, code, message, ...(detail && { detail }), fixes, uri: place.declaration.file, range };
 }
 
-/** A shortage or the result of a simulation is no mistake in the text, and is left to the verdict. */
+/** A shortage or the result of a simulation is not a mistake in the text, so only the verdict shows it. */
 function isMistake(finding: Finding): boolean {
   return !isAboutCapacity(finding) && !isSimulationCode(finding.code);
 }
