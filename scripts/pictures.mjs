@@ -22,6 +22,7 @@ const settings = {
   'breadcrumbs.enabled': false,
   'editor.codeLens': false,
   'editor.fontSize': 12,
+  'editor.hover.above': false,
   'editor.inlayHints.enabled': 'off',
   'workbench.layoutControl.enabled': false,
   'workbench.statusBar.visible': false,
@@ -34,7 +35,33 @@ const machines = Array.from({ length: 60 }, (_, index) => {
 });
 const example = (name) => readFileSync(inProject(`examples/${name}.hacluster`), 'utf8');
 const withMistake = example('three-node-lab').replace(/ *shared_volume *= true\n/, '');
+const unclustered = String.raw`cluster HV {
+  version = "2008"
+  quorum { witness = Q }
+}
+node A { memory = 32GB }
+node B { memory = 32GB }
+storage SAN
+disk Q { storage = SAN }
+disk LUN1 {
+  storage = SAN
+  volume "F:"
+}
+
+group MAIL {
+  owner = A
+  virtual_machine MAIL { memory = 4GB  vhd "F:\mail.vhd" }
+}
+
+virtual_machine PRINT {
+  host   = B
+  memory = 2GB
+  state  = off
+  vhd "F:\print.vhd"
+}
+`;
 const designs = {
+  'print.hacluster': unclustered,
   'draft.hacluster': withMistake,
   'office.hacluster': example('small-business').replace(/(protected_by *= \[)\w+, /g, '$1'),
   [inventory]: ['VM,Powerstate,CPUs,Memory,Provisioned MiB,Cluster', ...machines, ''].join('\n'),
@@ -82,13 +109,19 @@ const windows = {
       () => runCommand(page, 'Go to Next Problem (Error, Warning, Info)'),
       page.locator('.marker-widget'),
     );
-    // The menu would cover the message.
     await page.keyboard.press('Escape');
-    await runCommand(page, 'Problems: Focus on Problems View');
     await page.keyboard.press('Control+b');
-    await runCommand(page, 'View: Focus Active Editor Group');
-    await page.keyboard.press('Control+.');
-    await page.locator('.action-widget').first().waitFor();
+    // A hover wraps its message, and the list of problems does not.
+    await runCommand(page, 'Show or Focus Hover');
+    await page.locator('.monaco-hover').getByText('Quick Fix').waitFor();
+  },
+  'docs/images/wizard': async (page) => {
+    await page.setViewportSize({ width: 1100, height: 560 });
+    await openFile(page, 'print.hacluster');
+    await page.keyboard.press('Control+b');
+    await runCommand(page, 'HA Cluster: Make Virtual Machine Highly Available…');
+    await pick(page, 'PRINT');
+    await page.locator('.quick-input-list').getByText('Show Report').waitFor();
   },
   'docs/images/new-design': async (page) => {
     await fromSideBar(page, 'New Design…');

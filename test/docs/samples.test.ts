@@ -22,6 +22,7 @@ function blockOn(page: string, language: string): string {
 const files = {
   'tight.hacluster': read('examples', 'small-business.hacluster').replace(/\brto *= 15m/, 'rto = 6m'),
   'smaller.hacluster': read('examples', 'three-node-lab.hacluster').replaceAll('= 64GB', '= 32GB'),
+  'larger.hacluster': blockOn('README.md', 'hacluster').replaceAll('64GB', '96GB').replace('24GB', '48GB'),
   'vms.csv': blockOn('docs/import.md', 'csv'),
   'april.csv': blockOn('docs/update.md', 'csv'),
   'prod.hacluster': importCollected(collected()).text,
@@ -34,6 +35,7 @@ const tutorials: Readonly<Record<string, string>> = {
   'README.md': 'hv.hacluster',
   'docs/writing.md': 'office.hacluster',
   'docs/luns.md': 'luns.hacluster',
+  'docs/guests.md': 'apps.hacluster',
 };
 
 interface Command {
