@@ -105,7 +105,8 @@ export const shutDownToMove: RemedyKind = ({ refusals = [] }) => {
   const changes = distinct(groups).map((group): Remedy => ({
     title: `Shut ${group.name} down when a drain moves it`,
     cost: 'setting',
-    price: 'That needs the priority low, with which a role starts last after a failover, and can be preempted.',
+    price:
+      'That needs the priority low, with which a role starts last after a failover, and can be preempted. Also set the cluster parameter DefaultMoveType of the virtual machine, so that a drain shuts it down.',
     edits: [
       setAttribute(group, 'priority', 'low'),
       ...machinesOf(group).map((machine) => setAttribute(machine, 'offline_action', 'shut_down')),

@@ -48,6 +48,10 @@ function linesOf(before: string, after: string): readonly string[] {
 }
 
 describe('the effects of a change', () => {
+  it('do not claim that services stay down together if each has its own failure', () => {
+    expect(linesOf(base, edited(/16GB/g, '80GB')).join()).toMatch(/or another node fails, [^.]+ can stay down until/);
+  });
+
   it.each([
     ['another owner', edited('owner = N2', 'owner = N3')],
     ['another volume', edited('Volume1\\WEB', 'Volume2\\WEB')],
