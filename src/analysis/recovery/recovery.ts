@@ -89,6 +89,7 @@ const sequence: readonly Intervention['kind'][] = [
   'start virtual_machine',
   'online group',
   'move group',
+  'start nlb_host',
   'restart virtual_machine',
 ];
 
@@ -238,6 +239,7 @@ class RecoverySearch {
       const service = findService(cluster, { kind, name });
       return service && all.has(service) ? [service] : [];
     };
+    if (order.kind === 'start nlb_host') return named('nlb_cluster', order.nlbCluster);
     if (order.kind === 'start virtual_machine') return named('virtual_machine', order.machine);
     if (order.kind !== 'online group' && order.kind !== 'move group' && !isFailover(order)) return undefined;
     if (order.kind === 'force failover' && order.of === 'disk') {
@@ -355,7 +357,7 @@ function mayBeNeedless(order: RecoveryStep, steps: readonly RecoveryStep[]): boo
   const isStart = (one: Intervention['kind']): boolean => one === 'online group' || one === 'start virtual_machine';
   // The restart of a guest may be all that helps.
   if (steps.some((step) => step.kind === 'restart virtual_machine')) return kind !== 'restart virtual_machine';
-  if (isForNode(kind) || kind === 'move group') return steps.length > 1;
+  if (isForNode(kind) || kind === 'move group' || kind === 'start nlb_host') return steps.length > 1;
   if (isStart(kind)) return steps.some((step) => !isStart(step.kind));
   return steps.some((step) => isForNode(step.kind) || (isFailover(order) && isStart(step.kind)));
 }

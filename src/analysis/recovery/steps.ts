@@ -22,6 +22,7 @@ export function interventionAction(order: Intervention, time_ms: number): TimedA
       return naming('GROUP', order.role);
     case 'start virtual_machine':
     case 'restart virtual_machine':
+    case 'start nlb_host':
       return naming('VIRTUAL_MACHINE', order.machine);
     case 'planned failover':
     case 'move group': {

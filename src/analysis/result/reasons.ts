@@ -132,6 +132,7 @@ export function outageReason(
 
 /** The cluster does not start again what one of these actions has stopped. */
 const stoppingForms = [
+  'drain nlb_host',
   'offline group',
   'offline resource',
   'stop virtual_machine',

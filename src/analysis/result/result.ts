@@ -150,6 +150,7 @@ function isRecoveryStep(run: Run, action: TraceEvent): boolean {
   if (form === 'move group') return !movesPendingRole(run, action) && isMoveToRecover(run, action);
   if (form === 'restart virtual_machine')
     return run.outages.some((outage) => restartsFailedWorkload(run, action, outage));
+  if (form === 'start nlb_host') return endsOutageOfFailure(run, action);
   if (form !== 'start node') return startingForms.includes(form) && endsOutageOfFailure(run, action);
   return historyOf(run).at(action.id).get('node', action.subject.name, 'state') === 'quarantined';
 }

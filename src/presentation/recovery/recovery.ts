@@ -124,6 +124,13 @@ export function stepInstruction(situation: Situation, alike: Alike): Instruction
       return startRoleInstruction(cluster, step.role);
     case 'start virtual_machine':
       return startMachineInstruction(cluster, step.machine);
+    case 'start nlb_host':
+      return instruction({
+        title: `Start NLB on ${step.machine}`,
+        text: `Only if the work for which ${step.machine} was drained is finished.`,
+        ...inPowerShell(step.machine, ['nlb.exe start']),
+        expect: `nlb.exe query shows that ${step.machine} has converged.`,
+      });
     case 'restart virtual_machine':
       return instruction({
         title: `Restart ${step.machine}`,

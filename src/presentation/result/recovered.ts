@@ -45,6 +45,7 @@ export function describeSteps(run: Run, steps: readonly TraceEvent[]): string {
     ['forced', formatList(forced)],
     ['moved', formatSome(namesOf('move group'))],
     ['started', formatSome(namesOf('online group', 'online resource', 'start virtual_machine'))],
+    ['started NLB on', formatSome(namesOf('start nlb_host'))],
     ['restarted', formatSome(namesOf('restart virtual_machine'))],
   ];
   const done = parts.flatMap(([verb, what]) => (what ? `${verb} ${what}` : [])).join(', and ');

@@ -82,6 +82,7 @@ export type Intervention =
   | MoveForMemory
   | StartedNode
   | RestartedGuest
+  | { readonly kind: 'start nlb_host'; readonly machine: string; readonly nlbCluster: string }
   | { readonly kind: 'resume node'; readonly node: string }
   | { readonly kind: 'online group'; readonly role: string }
   /** For a virtual machine outside the cluster. */
@@ -251,6 +252,16 @@ function stoppedMachines(engine: Engine): readonly Intervention[] {
     .map(({ run }) => ({ kind: 'start virtual_machine', machine: run.subject.name }));
 }
 
+function drainedMembers({ nlbClusters }: Engine): readonly Intervention[] {
+  return nlbClusters
+    .all()
+    .flatMap(({ nlb, hosts }) =>
+      hosts
+        .filter(({ state, machine }) => state === 'drained' && machine.condition === 'serving')
+        .map(({ machine }) => ({ kind: 'start nlb_host', machine: machine.subject.name, nlbCluster: nlb.name })),
+    );
+}
+
 function guestRestarts({ cluster, recorder: { state } }: Engine): readonly RestartedGuest[] {
   const failed = cluster.workloads.all.filter(({ name }) => state.get('workload', name, 'state') === 'failed');
   return [...groupBy(failed, ({ machine }) => cluster.virtualMachines.get(machine))].flatMap(([machine, workloads]) =>
@@ -270,6 +281,7 @@ export function possibleInterventions(engine: Engine): readonly Intervention[] {
     ...clusters.flatMap(groupFailovers),
     ...clusters.flatMap(offlineRoles),
     ...stoppedMachines(engine),
+    ...drainedMembers(engine),
     ...guestRestarts(engine),
   ];
 }
