@@ -1,5 +1,7 @@
 /** The outages of services in the run of a maintenance plan. */
 import type { Cluster } from '../../model/cluster';
+import type { VirtualMachine } from '../../model/elements';
+import { providersOfWitness } from '../../model/needs/storage';
 import { startingMachines } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { storagesOf } from '../../model/replicas';
@@ -196,6 +198,15 @@ function timeOfReturn(cluster: Cluster, run: Run, { machine }: Service, { to_ms 
   return whole ? whole.to_ms : to_ms;
 }
 
+/** Checks whether a virtual machine has the witness of a guest cluster that loses quorum in a run. */
+function isMissedAsWitness(cluster: Cluster, { events }: Run, machine: VirtualMachine): boolean {
+  return cluster.guestClusters.all.some(
+    ({ name, quorum }) =>
+      providersOfWitness(cluster, quorum).includes(machine) &&
+      events.some(({ kind, subject, to }) => kind === 'quorum' && subject.name === name && to === 'stopped'),
+  );
+}
+
 /** A domain controller with a workload does more than another one can take over. */
 function isSpareController(
   cluster: Cluster,
@@ -205,6 +216,7 @@ function isSpareController(
 ): boolean {
   if (group || !machine || !step || machine.workloads.length > 0) return false;
   if (!cluster.settings?.values.domain_controllers?.some(({ key }) => key === machine.key)) return false;
+  if (isMissedAsWitness(cluster, run, machine)) return false;
   const stopsApplication = cluster.applications.all
     .flatMap((application) => memberOutagesIn(cluster, run)(application))
     .some(({ from_ms, to_ms }) => from_ms < step.started_ms && (to_ms ?? Infinity) >= step.started_ms);

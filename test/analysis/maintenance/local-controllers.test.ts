@@ -25,3 +25,19 @@ it.each([
     expect(describeWarnings(plan).length === 0).toBe(isPossible);
   },
 );
+
+it.each([
+  ['DC1', 'low', false],
+  ['DC1', 'medium', true],
+  ['FILES', 'low', true],
+])('a plan with a guest witness on %s and members of %s priority is possible: %s', (server, priority, isPossible) => {
+  const cluster = clusterOf(String.raw`cluster C { version = "2022"  domain_controllers = [DC1, DC2] }
+    defaults { node { memory = 64GB }  virtual_machine { memory = 8GB } }
+    node A  node B  node D
+    virtual_machine DC1 { host = A }
+    virtual_machine DC2 { host = B }
+    group S1 { owner = A  priority = ${priority}  virtual_machine S1 }
+    group S2 { owner = B  priority = ${priority}  virtual_machine S2 }
+    guest_cluster G { members = [S1, S2]  quorum { witness = "\\${server}\G" }  group R { generic_service Orders } }`);
+  expect(maintenanceOf(cluster).plan.isPossible).toBe(isPossible);
+});
