@@ -5,9 +5,12 @@
 import { appendFileSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { formatOutageTotal } from '../../src/presentation/result/reasons';
+import { sumBy } from '../../src/util/arrays';
 import { changedFile, clusters } from '../cli/commands/real-cluster';
 import { put, runInTerminal, temporaryFolder } from '../cli/run';
 import { collected, importCollected, machineResources } from '../interchange/import/collected';
+import { runOf } from '../support/result';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const read = (...file: readonly string[]): string => readFileSync(path.join(root, ...file), 'utf8');
@@ -107,4 +110,23 @@ describe('the samples of the manual', () => {
       if (output !== '') expect(printed, printed).toMatch(patternOf(output));
     }
   });
+});
+
+it.each([
+  ['A node loses power', ['fail node A', 'fail node A', 'fail node A']],
+  ['The virtual machine crashes', ['fail resource INTRA', 'fail resource DB1', 'fail resource WEB1']],
+  ['The application crashes', ['fail workload Intranet', 'fail resource OrderService']],
+  ['The guest restarts', ['INTRA', 'DB1', 'WEB1'].map((name) => `restart virtual_machine ${name}`)],
+])('the table of outages in the guide is right for "%s"', (event, actions) => {
+  const page = 'docs/guests.md';
+  const services = ['Intranet', 'Database', 'Farm'];
+  const totals = actions.map((action, column) => {
+    const [, { outages }] = runOf(blockOn(page, 'hacluster'), `at 0s ${action}`);
+    const own = outages.filter(({ subject }) => subject.name === services[column]);
+    return formatOutageTotal(sumBy(own, ({ from_ms, to_ms }) => (to_ms ?? Infinity) - from_ms));
+  });
+  const row = read(page)
+    .split('\n')
+    .find((line) => line.startsWith(`| ${event}`));
+  expect(row?.replaceAll(/ +/g, ' ')).toContain(` | ${totals.join(' | ')} |`);
 });
