@@ -62,11 +62,11 @@ export class Oracle {
     ];
   }
 
-  #inOrder(faults: readonly Fault[], start: number): readonly Run[] {
+  #inOrder(faults: readonly Fault[], start: number, latest = Infinity): readonly Run[] {
     const actions: string[] = [];
     const next = (): number => (actions.length === 0 ? start : Math.floor(this.#run(actions).end_ms / 60_000) + 1);
     for (const fault of faults.slice(0, -1)) actions.push(actionOf(fault, next()));
-    return this.#withEachOwner(actions, faults.slice(-1), next());
+    return this.#withEachOwner(actions, faults.slice(-1), Math.min(next(), latest));
   }
 
   /** Returns the names of what stays down after simultaneous faults, from either start. */
@@ -74,10 +74,10 @@ export class Oracle {
     return new Set(this.#atOnce(faults).flatMap((run) => downIn(run).map(({ name }) => name)));
   }
 
-  /** Returns the names of what stays down after faults that follow each other. */
-  downInOrder(faults: readonly Fault[], start: number): ReadonlySet<string> {
+  /** Returns the names of what stays down after faults that follow each other within some minutes. */
+  downInOrder(faults: readonly Fault[], start: number, within: number): ReadonlySet<string> {
     return new Set(
-      this.#inOrder(faults, start)
+      this.#inOrder(faults, start, start + within)
         .slice(0, 1)
         .flatMap(downIn)
         .map(({ name }) => name),

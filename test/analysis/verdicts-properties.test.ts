@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { estimateAvailability } from '../../src/analysis/availability/availability';
 import { findCutSets } from '../../src/analysis/availability/cut-sets';
+import { ratedFaults } from '../../src/analysis/availability/rates';
 import { faultCombinations, someSubset } from '../../src/analysis/failures/combinations';
 import { faultKinds, type FaultKind } from '../../src/model/kinds';
 import {
@@ -146,6 +147,9 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
         .map(({ name }) => name)
         .sort()
         .join(' ');
+    // A second fault only overlaps with the first until that is repaired.
+    const minutesToRepair = (faults: readonly Fault[]): number =>
+      (ratedFaults(simulator.cluster, faults)[0]?.mttr_ms ?? Infinity) / 60_000;
     for (const { subject, contributions } of services) {
       const counted = contributions.map(({ faults }) => sorted(faults));
       // With another owner of the witness, one fault of a pair can be enough. It then counts alone.
@@ -154,7 +158,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
         counted.includes(set) || set.split(' ').some((name) => fatal.includes(name) && counted.includes(name));
       // The figure is that of one start, the worse.
       const missing = oracle.starts.map((start) =>
-        minimal(upToTwo(rated, true), (set) => oracle.downInOrder(set, start).has(subject.name))
+        minimal(upToTwo(rated, true), (set) => oracle.downInOrder(set, start, minutesToRepair(set)).has(subject.name))
           .map((set) => set.split(' ').sort().join(' '))
           .filter((set) => !isCounted(set)),
       );
