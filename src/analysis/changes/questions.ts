@@ -10,26 +10,32 @@ import type { SafetyComparison, Side } from '../tolerance/safer';
 import type { Safety } from '../tolerance/safety';
 import { type Counterparts, namedElementsOf } from './counterparts';
 
-const questionsOf = memoizeSlices(function* (
+function* findQuestions(
   { cluster, single, verdicts }: Safety,
   targets: TargetsVerdict | undefined,
+  skipsRemedies = false,
 ): Work<readonly OpenQuestion[]> {
   const [notTolerated] = verdicts.flatMap(({ count, failures }) => (count > 1 ? failures : []));
   return [
     ...(yield* failureQuestions(cluster, { ...single, notTolerated })),
-    ...(yield* targetQuestions(simulatorOf(cluster), targets, [])),
+    ...(yield* targetQuestions(simulatorOf(cluster), targets, [], { skipsRemedies })),
   ];
-});
+}
+
+/** An effect only names its question. The changes that end it would take longer to find than the question itself. */
+const namedQuestionsOf = memoizeSlices((safety: Safety, targets: TargetsVerdict | undefined) =>
+  findQuestions(safety, targets, true),
+);
 
 export function questionsOfSide(comparison: SafetyComparison, side: Side): Work<readonly OpenQuestion[]> {
-  return questionsOf(comparison[side], comparison.targets?.[side]);
+  return findQuestions(comparison[side], comparison.targets?.[side]);
 }
 
 /** Returns the questions of the design `b` that `a` does not have about any of the same elements. */
 export function* newQuestions(comparison: SafetyComparison, counterparts: Counterparts): Work<readonly OpenQuestion[]> {
-  const current = yield* questionsOfSide(comparison, 'b');
+  const current = yield* namedQuestionsOf(comparison.b, comparison.targets?.b);
   if (current.length === 0) return [];
-  const old = yield* questionsOfSide(comparison, 'a');
+  const old = yield* namedQuestionsOf(comparison.a, comparison.targets?.a);
   const newNames = new Map(
     namedElementsOf(counterparts.before).map((element) => [element.block, counterparts.of(element)?.name]),
   );

@@ -19,6 +19,8 @@ import type { Work } from './trials';
 export interface VariantTrials {
   readonly ofComponents: (variant: FailureSimulator) => Work<Consequence | undefined>;
   readonly ofAll: (variant: FailureSimulator) => Work<Consequence | undefined>;
+  /** Set if nobody sees the changes that end the question. */
+  readonly skipsRemedies?: boolean;
 }
 
 /** Other owners with which an answer breaks. */
@@ -143,6 +145,6 @@ export function* ownersQuestion(
   if (raised.length > 0 && !(yield* search.find(withHigherPriority(apart, raised)))) return undefined;
   // The owners are not to blame for what breaks with those of the design too.
   if (yield* trials.ofComponents(simulatorOf(cluster))) return undefined;
-  const remedies = yield* new DriftSearch(apart, trials, failures).remedies(drift);
+  const remedies = trials.skipsRemedies ? [] : yield* new DriftSearch(apart, trials, failures).remedies(drift);
   return { kind: 'owners', ...drift, elements: [...drift.moved.keys()], remedies };
 }

@@ -185,6 +185,7 @@ export function* targetQuestions(
   simulator: FailureSimulator,
   found: TargetsVerdict | undefined,
   errors: readonly unknown[],
+  { skipsRemedies = false } = {},
 ): Work<readonly OpenQuestion[]> {
   if (!found?.results.some(meetsRto) || errors.length > 0) return [];
   const trials = new TargetTrials(simulator, found);
@@ -200,6 +201,7 @@ export function* targetQuestions(
     withOtherOwners: {
       ofComponents: (variant) => trials.runOn(variant, components),
       ofAll: (variant) => trials.runOn(variant, trials.faults),
+      skipsRemedies,
     },
     covers,
     judgesTimes: true,
