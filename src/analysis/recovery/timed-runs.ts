@@ -54,7 +54,7 @@ export function* recoveryAfterReaction(cluster: Cluster, failed: Run): Generator
     Math.max(nextStep_ms, reactionTimeOf(cluster));
   const found = yield* findRecoveryFrom(cluster, failed, from_ms);
   if (!found || found.steps.every(({ action }) => action.time_ms === from_ms)) return found;
-  // Guests can stand in for each other, so they must not restart together.
+  // Guests can be redundant, so they must not restart together.
   if (found.steps.filter(({ kind }) => kind === 'restart virtual_machine').length > 1) return found;
   const quick = yield* withoutPauses(cluster, failed, found, from_ms);
   const lastBack = ({ outages }: Run): number => outages.reduce((last, { to_ms }) => Math.max(last, to_ms ?? 0), 0);
