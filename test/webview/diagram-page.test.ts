@@ -170,6 +170,8 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     ['storage:Array', 'Drop it on another node', undefined],
   ])('a role that is dragged to %s says "%s"', async (target, hint, message) => {
     const page = await open(lab.replace('virtual_machine "WEB-01" {', '$& possible_owners = [LAB-01, LAB-03]'));
+    // The verdict arrives later, and can move the diagram under the pointer.
+    await page.locator('.single-faults li').first().waitFor();
     await shape(page, 'resource:WEB-01').hover();
     await page.mouse.down();
     await shape(page, target).hover({ position: { x: 40, y: 14 } });
