@@ -89,3 +89,8 @@ it('describes the step, and the run that takes it', () => {
   expect(describeResult(...recovered).sentence).toContain('An administrator restarted A.');
   expect(reasonsIn(...recovered)['Shop']).toBe(`waited until “${restart} A”`);
 });
+
+it('does not say that a restarting guest waited for the drain that saved it', () => {
+  const design = `${single()}\ngroup L { owner = HV-01  priority = low  virtual_machine L { memory = 1GB } }`;
+  expect(reasonsIn(...runOf(design, `at 0s ${restart} L; at 20s drain node HV-01`))['L']).toMatch(/^moved to /);
+});

@@ -55,6 +55,13 @@ export function movesPendingRole(run: Run, action: TraceEvent): boolean {
   return before.get('group', action.subject.name, 'state') === 'pending';
 }
 
+/** Checks whether an action drains a node while a service is starting. That can only delay its start. */
+function drainsStartingService(action: TraceEvent, { waits }: Outage): boolean {
+  return (
+    formOf(action) === 'drain node' && waits.findLast(({ from_ms }) => from_ms < action.time_ms)?.why === 'starting'
+  );
+}
+
 /** Checks whether an action restarts a guest, and so ends the outage of a workload that had failed in it. */
 export function restartsFailedWorkload(
   { events }: Run,
@@ -99,7 +106,8 @@ function howItEnded(run: Run, service: Service | undefined, outage: Outage): Out
     waitFor,
     // A reason with names is that of a resource on the node of its role.
     rejection: waits.flatMap(({ why, names }) => (isPlacementReason(why) && !names ? why : [])).at(-1),
-    awaitedAction: helps && !retry && !movesPendingRole(run, action) ? action : undefined,
+    awaitedAction:
+      helps && !retry && !movesPendingRole(run, action) && !drainsStartingService(action, outage) ? action : undefined,
     retry,
     laterFailure: laterActionBehind(waitFor('guest_quorum')?.event),
     movedTo: newOwnerOf(run, service, outage),
