@@ -1,5 +1,7 @@
 /** The open questions of a maintenance plan that is possible. */
 import type { Cluster } from '../../model/cluster';
+import { machinesWithoutHost } from '../../model/unclustered';
+import { subjectKey } from '../../run/trace';
 import { distinct } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
 import { FailureSimulator } from '../failures/simulator';
@@ -44,6 +46,10 @@ export function* maintenanceQuestions(
 ): Work<readonly OpenQuestion[]> {
   if (!plan.isPossible) return [];
   const triesSecondFailures = dependsOnSecondFailures(cluster, plan);
+  // The plan already says that virtual machines without a host stop with their node.
+  const announced = new Set(
+    [...plan.interrupted.map(({ service }) => service), ...machinesWithoutHost(cluster)].map(subjectKey),
+  );
   const trial: Trial = function* (open) {
     const cautious = cautiousCluster(cluster, open);
     const simulator = new FailureSimulator(cautious);
@@ -54,8 +60,7 @@ export function* maintenanceQuestions(
       ({ name }) => !plan.missedRtos.some((today) => today.name === name),
     );
     if (missed) return { kind: 'maintenance', missed };
-    const today = new Set(plan.interrupted.map(({ service }) => service.position));
-    const further = interrupted.map(({ service }) => service).filter(({ position }) => !today.has(position));
+    const further = interrupted.map(({ service }) => service).filter((service) => !announced.has(subjectKey(service)));
     // Other owners change who is moved, and so who is interrupted.
     const isComparable = !open.some(({ owners }) => owners);
     if (isComparable && further.length > 0) return { kind: 'interrupted', services: distinct(further) };
