@@ -3,6 +3,7 @@ import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group, GuestCluster, NlbCluster, VirtualMachine } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
+import type { TraceEvent } from '../../run/trace';
 import type { StepwiseRun } from '../../simulation/simulate';
 import { distinct } from '../../util/arrays';
 import { ownerOf, perform, type HostUpdate } from './update-host';
@@ -12,7 +13,8 @@ export type ClusterOfGuests = GuestCluster | NlbCluster;
 /** `move_role`: within a guest cluster. `move_member`: to another host. These words are part of the JSON output. */
 export type GuestStep =
   | { readonly action: 'move_role' | 'move_member'; readonly group: Group; readonly to: string }
-  | { readonly action: 'drain_nlb_host' | 'start_nlb_host'; readonly member: string };
+  | { readonly action: 'drain_nlb_host' | 'start_nlb_host'; readonly member: string }
+  | { readonly action: 'wait_for_witness'; readonly guest: string };
 
 /** What an administrator does before the drain of a host, and when it is back. */
 export type GuestSteps = Readonly<Record<'before' | 'after', readonly GuestStep[]>>;
@@ -22,7 +24,7 @@ export function interruptsMachine({ moves, stuck }: HostUpdate, { name }: Virtua
   return stuck.includes(name) || moves.some(({ machine, mode }) => machine === name && mode !== 'live');
 }
 
-function actionOf(step: GuestStep): string {
+function actionOf(step: Exclude<GuestStep, { action: 'wait_for_witness' }>): string {
   if ('member' in step)
     return `${step.action === 'drain_nlb_host' ? 'drain' : 'start'} nlb_host ${writeName(step.member)}`;
   return `move group ${writeName(step.group.name)} to ${writeName(step.to)}${step.action === 'move_member' ? ' quick' : ''}`;
@@ -31,7 +33,7 @@ function actionOf(step: GuestStep): string {
 /** Performs steps one after the other, and returns them. */
 export function performGuestSteps(run: StepwiseRun, steps: readonly GuestStep[]): readonly GuestStep[] {
   for (const step of steps) {
-    perform(run, [actionOf(step)]);
+    if (step.action !== 'wait_for_witness') perform(run, [actionOf(step)]);
     run.wait();
   }
   return steps;
@@ -39,6 +41,15 @@ export function performGuestSteps(run: StepwiseRun, steps: readonly GuestStep[])
 
 function startsAfter(steps: readonly GuestStep[]): readonly GuestStep[] {
   return steps.flatMap((step) => (step.action === 'drain_nlb_host' ? { ...step, action: 'start_nlb_host' } : []));
+}
+
+/** A witness can vote much later than its server is back. The run waits for that, so the administrator has to wait too. */
+export function waitsForGuestWitnesses(events: readonly TraceEvent[]): readonly GuestStep[] {
+  const returns = events.filter(
+    ({ subject, from, to }) => subject.kind === 'witness' && from === 'failed' && to === 'online',
+  );
+  const guests = distinct(returns.flatMap(({ subject }) => subject.cluster ?? []));
+  return guests.map((guest) => ({ action: 'wait_for_witness', guest }));
 }
 
 /** The preparation of one host. */

@@ -25,8 +25,9 @@ import type { HostUpdate } from './update-host';
  * - `replica`: its Cluster Shared Volume is unavailable until the replica has taken over.
  * - `reconnect`: it moves to another subnet, and clients need its `reconnect_time`.
  * - `device`: its role does not move live because of an assigned device.
- * - `saved`: a virtual machine does not move live. `moved`: a role goes offline to move.
+ * - `saved`: a virtual machine does not move live.
  * - `member`: a virtual machine of a guest cluster or NLB cluster is interrupted.
+ * - `moved`: a role goes offline to move.
  */
 const interruptionReasons = [
   'quorum',
@@ -39,8 +40,8 @@ const interruptionReasons = [
   'reconnect',
   'device',
   'saved',
-  'moved',
   'member',
+  'moved',
 ] as const;
 
 export type InterruptionReason = (typeof interruptionReasons)[number];

@@ -25,6 +25,7 @@ import {
   interruptsMachine,
   performGuestSteps,
   prepareGuests,
+  waitsForGuestWitnesses,
   type ClusterOfGuests,
   type GuestSteps,
 } from './guest-steps';
@@ -313,7 +314,7 @@ function runUntilDomain({ cluster, atRest }: FailureSimulator): StepwiseRun {
 function withGuestsBack(run: StepwiseRun, update: PlannedUpdate): PlannedUpdate {
   if (update.guestSteps.after.length === 0) return update;
   performGuestSteps(run, update.guestSteps.after);
-  const to_ms = roundUp(run.now_ms);
+  const to_ms = Math.max(update.to_ms, roundUp(run.now_ms));
   const hasRepair = update.returned_ms < update.to_ms;
   return { ...update, to_ms, returned_ms: hasRepair ? update.returned_ms : to_ms };
 }
@@ -349,7 +350,8 @@ function* updateHosts(
     running = continued;
     const departure = { ...drained, from_ms, moves: [...movesAhead, ...drained.moves] };
     const update = bringHostBack(cluster, running, host, departure, update_ms);
-    updates.push(withGuestsBack(running, { ...update, shortage, guestSteps }));
+    const after = [...waitsForGuestWitnesses(running.events.slice(firstEvent)), ...guestSteps.after];
+    updates.push(withGuestsBack(running, { ...update, shortage, guestSteps: { ...guestSteps, after } }));
   }
   const run = running.finish();
   const breakdowns = breakdownsIn(cluster, run, updates);

@@ -47,6 +47,7 @@ function moveReport({ machine, to, mode, ms }: MaintenanceMove): object {
 
 function guestStepReport(step: GuestStep): object {
   const { action } = step;
+  if (action === 'wait_for_witness') return { action, guest_cluster: step.guest };
   return 'member' in step ? { action, vm: step.member } : { action, group: step.group.name, to: step.to };
 }
 
@@ -67,7 +68,7 @@ function stepReport(step: MaintenanceStep): object {
     preempted: machineNames(step.preempted),
     stopped_first: step.stoppedFirst.map(({ name }) => name),
     moved_first: step.memoryMoves.map(({ group, from, to }) => ({ group: group.name, from: from.name, to: to.name })),
-    ...(guestSteps.before.length > 0 && {
+    ...(guestSteps.before.length + guestSteps.after.length > 0 && {
       guest_steps: { before: guestSteps.before.map(guestStepReport), after: guestSteps.after.map(guestStepReport) },
     }),
     reserve: risk === undefined,

@@ -1,5 +1,4 @@
 /** A maintenance plan as a PowerShell script that does the actions of its run, and waits for the administrator between them. */
-import type { GuestStep } from '../../analysis/maintenance/guest-steps';
 import type { MemoryMove } from '../../analysis/maintenance/memory-moves';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import type { Version } from '../../language/schema/version';
@@ -7,7 +6,7 @@ import type { Cluster } from '../../model/cluster';
 import { isPool } from '../../model/pools';
 import { availabilityResourcesOf, hasAvailabilityGroup } from '../../model/replicas';
 import { checklistFunctions } from './checklist-functions';
-import { guestInstruction } from './checklist-guests';
+import { instructionsAfterUpdate, instructionsBeforeDrain, rejoinInstructions } from './checklist-guests';
 import { firstCommands } from './powershell/preamble';
 import { commentText, indented, literal, previewComment, scriptText } from './powershell/text';
 
@@ -71,11 +70,11 @@ function formatStaying(cluster: Cluster, step: MaintenanceStep): string {
   return [...step.stuck, ...step.stuckRoles.filter((name) => !failedOver.includes(name))].join(', ');
 }
 
-function guestQuestions(cluster: Cluster, steps: readonly GuestStep[]): readonly string[] {
-  return steps.map((step) => `Read-Answer ${literal(guestInstruction(cluster, step))} 'done' | Out-Null`);
+function confirmations(instructions: readonly string[], answer: string): readonly string[] {
+  return instructions.map((instruction) => `Read-Answer ${literal(instruction)} '${answer}' | Out-Null`);
 }
 
-function takeDownCommands(cluster: Cluster, step: MaintenanceStep): readonly string[] {
+function takeDownCommands(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): readonly string[] {
   const { host, stoppedFirst, movedFirst } = step;
   const name = literal(host);
   const staying = formatStaying(cluster, step);
@@ -89,7 +88,7 @@ function takeDownCommands(cluster: Cluster, step: MaintenanceStep): readonly str
     ...(staying ? [`Read-Answer ${literal(accept)} 'accept' | Out-Null`] : []),
     `Wait-Failover ${name}${failoverTargets(cluster, step)}`,
     `Confirm-Ready ${name}`,
-    ...guestQuestions(cluster, step.guestSteps.before),
+    ...confirmations(instructionsBeforeDrain(cluster, plan, step), 'done'),
     ...(stoppedFirst.length > 0 ? ['# This frees memory for the drain:'] : []),
     ...stoppedFirst.map((group) => `Stop-ClusterGroup -Name ${literal(group.name)} | Out-Host`),
     '$roles = @(Get-OnlineRole)',
@@ -102,17 +101,6 @@ function takeDownCommands(cluster: Cluster, step: MaintenanceStep): readonly str
     ...storageMode(cluster, host, 'Enable'),
     `Wait-Update ${name}`,
   ];
-}
-
-/** The cluster of the hosts does not see whether a virtual machine that a step has interrupted is back in its own cluster. */
-function rejoinQuestions(cluster: Cluster, { interrupted }: Maintenance, step: MaintenanceStep): readonly string[] {
-  const ofStep = interrupted.filter(({ during }) => during.some(({ host }) => host === step.host));
-  const machines = new Set(ofStep.map(({ service }) => service.machine?.key));
-  const names = [...cluster.guestClusters.all, ...cluster.nlbClusters.all]
-    .filter(({ values }) => values.members?.some(({ key }) => machines.has(key)))
-    .map(({ name }) => name);
-  const question = `Wait until all nodes of these clusters in virtual machines are up: ${names.join(', ')}.`;
-  return names.length > 0 ? [`Read-Answer ${literal(question)} 'up' | Out-Null`] : [];
 }
 
 function bringBackCommands(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): readonly string[] {
@@ -133,8 +121,8 @@ function bringBackCommands(cluster: Cluster, plan: Maintenance, step: Maintenanc
     'Wait-Role $roles',
     ...step.movesBack.map(memoryMoveCommand),
     ...(staying ? [`Read-Answer ${literal(`Check that these run again: ${staying}.`)} 'done' | Out-Null`] : []),
-    ...guestQuestions(cluster, step.guestSteps.after),
-    ...rejoinQuestions(cluster, plan, step),
+    ...confirmations(instructionsAfterUpdate(cluster, step), 'done'),
+    ...confirmations(rejoinInstructions(cluster, plan, step), 'up'),
     'Wait-Check { Get-Problem } -Seconds 60',
   ];
 }
@@ -142,19 +130,18 @@ function bringBackCommands(cluster: Cluster, plan: Maintenance, step: Maintenanc
 function hostCommands(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): readonly string[] {
   const host = commentText(step.host);
   if (cluster.version === '2008') {
-    const { before, after } = step.guestSteps;
-    const comment = (guestStep: GuestStep): string => `# ${commentText(guestInstruction(cluster, guestStep))}`;
     return [
-      ...before.map(comment),
-      `# Move the groups off ${host}, install the updates, and restart it.`,
-      ...after.map(comment),
-    ];
+      ...instructionsBeforeDrain(cluster, plan, step),
+      `Move the groups off ${step.host}, install the updates, and restart it.`,
+      ...instructionsAfterUpdate(cluster, step),
+      ...rejoinInstructions(cluster, plan, step),
+    ].map((instruction) => `# ${commentText(instruction)}`);
   }
   return [
     '',
     `# ${host}`,
     `$answer = Read-Step ${literal(step.host)}`,
-    ...block("if ($answer -eq 'drain')", takeDownCommands(cluster, step)),
+    ...block("if ($answer -eq 'drain')", takeDownCommands(cluster, plan, step)),
     ...block("if ($answer -in 'drain', 'resume')", bringBackCommands(cluster, plan, step)),
   ];
 }

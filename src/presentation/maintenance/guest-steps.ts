@@ -3,6 +3,7 @@ import type { GuestStep } from '../../analysis/maintenance/guest-steps';
 import { hasAvailabilityGroup } from '../../model/replicas';
 
 function describeGuestStep(step: GuestStep): string {
+  if (step.action === 'wait_for_witness') return `wait until the witness of ${step.guest} is online`;
   if ('member' in step)
     return step.action === 'drain_nlb_host' ? `drain NLB member ${step.member}` : `start NLB on ${step.member}`;
   const move = `${step.group.name} to ${step.to}`;

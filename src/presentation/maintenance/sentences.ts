@@ -6,7 +6,7 @@ import { describeReason } from '../../analysis/failures/losses';
 import type { Service, ServiceKind } from '../../analysis/failures/services';
 import { describeByReason, describeDown, serviceNouns } from '../../analysis/failures/wording';
 import type { PlannedOutage, InterruptionReason } from '../../analysis/maintenance/interruptions';
-import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
+import { preventsPlan, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import type { MemoryMove } from '../../analysis/maintenance/memory-moves';
 import type { SaveTime } from '../../analysis/maintenance/save-time';
 import type { SecondFailureRisk } from '../../analysis/maintenance/second-failure';
@@ -58,8 +58,13 @@ function about(names: readonly string[], one: string, many: string): readonly st
   return distinct.length === 0 ? [] : [`${formatSome(distinct)} ${distinct.length === 1 ? one : many}`];
 }
 
+function losesGuestQuorum({ cause }: PlannedOutage): boolean {
+  return cause?.exactWhy === 'guest_quorum';
+}
+
 /** Returns what makes a plan impossible, the gravest first, as sentences without a period. */
 export function describeObstacles({
+  isPossible,
   downAtRest,
   breakdowns,
   refusedDrains,
@@ -113,6 +118,11 @@ export function describeObstacles({
       'is stopped to free memory',
       'are stopped to free memory',
     ),
+    ...about(
+      namesWith((outage) => !isPossible && losesGuestQuorum(outage) && !preventsPlan(outage)),
+      'loses quorum',
+      'lose quorum',
+    ),
     ...(isCutOff ? ['The plan has too many events to be simulated to its end'] : []),
   ];
 }
@@ -136,8 +146,8 @@ const explanations: Readonly<Record<InterruptionReason, string>> = {
   reconnect: 'After a move to another subnet, clients need the reconnect_time to find the new address.',
   device: 'A virtual machine with an assigned device cannot move live: it is shut down, and starts on the other node.',
   saved: 'A role with other resources than virtual machines and disks cannot move live: it goes offline to move.',
-  moved: 'Roles without virtual machines cannot move live: they go offline, and come online on the other node.',
   member: 'A guest cluster or NLB cluster is unavailable while too many of its virtual machines are interrupted.',
+  moved: 'Roles without virtual machines cannot move live: they go offline, and come online on the other node.',
   // Last, so that it never explains an outage that the plan causes.
   not_running: 'The outage is there before the plan begins.',
 };
@@ -183,6 +193,8 @@ function explanationOf(cluster: Cluster, alike: readonly [PlannedOutage, ...Plan
   if (interruption.isSpareController)
     return 'A domain controller that is not clustered is off while its node restarts. Another one serves meanwhile.';
   if (why === 'stuck') return describeStuck(service);
+  if (why === 'member' && losesGuestQuorum(interruption))
+    return 'A guest cluster loses quorum if too many members are interrupted together, or a member and its witness.';
   if (why === 'saved' && lacksDomainForLiveMigration(cluster))
     return 'Without a domain, live migration needs Windows Server 2025. A virtual machine goes offline to move.';
   if (why === 'saved' && !cluster.profile.drains)
@@ -426,7 +438,7 @@ export function describeDisplaced({ displaced, isBalanced, steps }: Maintenance)
   const shown = displaced.slice(0, maxNamed).map(({ group, host }) => `${group} is on ${host}`);
   const rest = displaced.length - shown.length;
   const all = rest > 0 ? [...shown, `${formatCount(rest, 'other role')} on another node`] : shown;
-  const advice = `move ${displaced.length === 1 ? 'it' : 'them'} back`;
+  const untested = `moving ${displaced.length === 1 ? 'it' : 'them'} back was not simulated, and can cause an outage`;
   const failedOver = new Set(steps.flatMap(({ failovers }) => failovers.map(({ group }) => group)));
   const warning = displaced.some(({ group }) => failedOver.has(group))
     ? ' Move availability groups only in SQL Server.'
@@ -434,7 +446,7 @@ export function describeDisplaced({ displaced, isBalanced, steps }: Maintenance)
   // A role that could not be drained, or was preempted, does not return with the failback.
   const isOnlyBalanced =
     isBalanced && steps.every(({ atShutdown, preempted }) => atShutdown.length + preempted.length === 0);
-  return `Afterwards ${formatList(all)}: ${isOnlyBalanced ? 'the load balancer moves virtual machines too' : advice}.${warning}`;
+  return `Afterwards ${formatList(all)}: ${isOnlyBalanced ? 'the load balancer moves virtual machines too' : untested}.${warning}`;
 }
 
 /** Says which nodes are not in a plan, and why; undefined if all are. */

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
+import { maintenanceChecklist } from '../../../src/interchange/export/checklist';
 import { describeWarnings } from '../../../src/presentation/maintenance/advice';
+import { describeObstacles, groupInterruptions } from '../../../src/presentation/maintenance/sentences';
 import { clusterOf } from '../../support/design';
 import { maintenanceOf } from '../../support/questions';
 
@@ -26,18 +28,58 @@ it.each([
   },
 );
 
+const withGuests = (
+  server: string,
+  priority: string,
+): string => String.raw`cluster C { version = "2022"  domain_controllers = [DC1, DC2] }
+  defaults { node { memory = 64GB }  virtual_machine { memory = 8GB } }
+  node A  node B  node D
+  virtual_machine DC1 { host = A }
+  virtual_machine DC2 { host = D }
+  group S1 { owner = A  ${priority}  virtual_machine S1 }
+  group S2 { owner = B  ${priority}  virtual_machine S2 }
+  guest_cluster G { members = [S1, S2]  quorum { witness = "\\${server}\G" }  group R { generic_service Orders } }`;
+
 it.each([
-  ['DC1', 'low', false],
-  ['DC1', 'medium', true],
-  ['FILES', 'low', true],
-])('a plan with a guest witness on %s and members of %s priority is possible: %s', (server, priority, isPossible) => {
-  const cluster = clusterOf(String.raw`cluster C { version = "2022"  domain_controllers = [DC1, DC2] }
-    defaults { node { memory = 64GB }  virtual_machine { memory = 8GB } }
-    node A  node B  node D
-    virtual_machine DC1 { host = A }
-    virtual_machine DC2 { host = B }
-    group S1 { owner = A  priority = ${priority}  virtual_machine S1 }
-    group S2 { owner = B  priority = ${priority}  virtual_machine S2 }
-    guest_cluster G { members = [S1, S2]  quorum { witness = "\\${server}\G" }  group R { generic_service Orders } }`);
-  expect(maintenanceOf(cluster).plan.isPossible).toBe(isPossible);
+  ['DC1', 'low', false, ['A']],
+  ['DC1', 'medium', true, ['A']],
+  ['DC2', 'low', true, ['D']],
+  ['FILES', 'low', true, []],
+])(
+  'a plan with a guest witness on %s and members of %s priority is possible: %s',
+  (server, priority, isPossible, hosts) => {
+    const { plan } = maintenanceOf(clusterOf(withGuests(server, `priority = ${priority}`)));
+    const waiting = plan.steps.filter(({ guestSteps }) =>
+      guestSteps.after.some(({ action }) => action === 'wait_for_witness'),
+    );
+    expect(plan.isPossible).toBe(isPossible);
+    expect(waiting.map(({ host }) => host)).toEqual(hosts);
+  },
+);
+
+it.each([
+  ['2008', ''],
+  ['2022', 'priority = low'],
+])('the checklist of %s asks for what its plan relies on in guests', (version, priority) => {
+  const cluster = clusterOf(withGuests('DC2', priority).replace('2022', version));
+  const checklist = maintenanceChecklist(cluster, maintenanceOf(cluster).plan, []);
+  expect(checklist).toContain('Check that a domain controller that is not on A serves.');
+  expect(checklist).toContain('Wait until the witness of the guest cluster G is online.');
+  expect(checklist).toContain('Wait until all nodes of these clusters in virtual machines are up: G.');
+});
+
+it('says that a guest cluster loses quorum without its witness', () => {
+  const cluster = clusterOf(withGuests('DC1', 'priority = low'));
+  const { plan } = maintenanceOf(cluster);
+  expect(describeObstacles(plan)).toEqual(['DC1 is off while a node restarts', 'G loses quorum']);
+  expect(groupInterruptions(cluster, plan).at(-1)).toMatchObject({
+    explanation:
+      'A guest cluster loses quorum if too many members are interrupted together, or a member and its witness.',
+    interruptions: [{ service: { name: 'G' }, why: 'member' }],
+  });
+});
+
+it('says that only some nodes do not work for a controller without a host', () => {
+  const { questions } = maintenanceOf(clusterOf(withGuests('FILES', 'priority = low').replace('{ host = D }', '')));
+  expect(JSON.stringify(questions)).toContain('On at least one of them');
 });

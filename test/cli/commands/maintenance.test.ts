@@ -236,7 +236,7 @@ describe('hacluster maintenance', () => {
   it('says what has to be moved back', async () => {
     const old = put(folder, 'old.hacluster', design.replace('2022', '2008'));
     const { stdout } = await run(['maintenance', old, '--order', 'A 1']);
-    expect(stdout).toContain('\nAfterwards VM is on B: move it back.\n');
+    expect(stdout).toContain('\nAfterwards VM is on B: moving it back was not simulated, and can cause an outage.\n');
   });
 
   it('names file servers, which every move interrupts', async () => {
