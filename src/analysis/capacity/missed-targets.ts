@@ -6,14 +6,15 @@ import { distinct, present } from '../../util/arrays';
 import { memoizeSlices } from '../../util/memoize';
 import { formatSome } from '../../util/text';
 import { serviceOfMember } from '../failures/applications';
-import { faultsKey, type Fault } from '../failures/faults';
+import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
 import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { isMissed } from '../recovery/option';
-import { figureNames, hasTargets, targetNames, targetsOfDesign } from '../targets/misses';
-import { checkTargets, type TargetsVerdict } from '../targets/targets';
+import { scopeOf } from '../recovery/scope';
+import { figureNames, hasTargets, targetNames, targetsOfDesign, type FigureName } from '../targets/misses';
+import { checkTargets, type TargetResult, type TargetsVerdict } from '../targets/targets';
 import { findGivenUp, lossesToday } from './location-losses';
-import { findLostTargets, mustKeep, targetKey, type KeptTargets, type LostTarget } from './lost-targets';
+import { findLostTargets, mustKeep, targetKey, type KeptTargets, type LostTarget, type Target } from './lost-targets';
 import { withAmpleMemory } from './more-memory';
 import { canRaisePriority, withHighPriority } from './variants';
 
@@ -28,14 +29,18 @@ export interface MissedTarget extends LostTarget {
 
 type Misses = Generator<Progress, readonly MissedTarget[], undefined>;
 
+function inheritsTarget({ scope, tier }: TargetResult, figure: FigureName): boolean {
+  const name = targetNames[figure];
+  return scope === 'disaster' && targetAttribute(tier, scope, name) === name;
+}
+
 function missesIn({ results }: TargetsVerdict): readonly MissedTarget[] {
   return results.flatMap((result) =>
     figureNames.flatMap((figure): readonly MissedTarget[] => {
-      const { holder, scope, tier, targets } = result;
+      const { holder, scope, targets } = result;
       const { status, fault, option } = result[figure];
       if (!isMissed(status) || !fault) return [];
-      const name = targetNames[figure];
-      const isInherited = scope === 'disaster' && targetAttribute(tier, scope, name) === name;
+      const isInherited = inheritsTarget(result, figure);
       return [{ holder, scope, targets, fault, figure, ms: option[figure].ms, metBy: 'nothing', isInherited }];
     }),
   );
@@ -81,10 +86,34 @@ export const findMissedTargets = memoizeSlices(function* (cluster: Cluster): Mis
   return misses.map((miss) => (lackingMemory.has(miss) ? { ...miss, ...remedy } : miss));
 });
 
+/** Returns the stated targets that a design misses, after a failure or without one. */
+function* statedMisses(cluster: Cluster): Generator<Progress, readonly (Target & { isAtRest: boolean })[], undefined> {
+  const verdict = yield* targetsOfDesign(new FailureSimulator(cluster));
+  return (verdict?.results ?? []).flatMap((result) =>
+    figureNames
+      .filter((figure) => isMissed(result[figure].status) && !inheritsTarget(result, figure))
+      .map((figure) => ({ holder: result.holder, scope: result.scope, figure, isAtRest: !result[figure].fault })),
+  );
+}
+
+/** Returns the targets of services that lack memory even without a failure, as far as more memory meets them. */
+const wantedAtRest = memoizeSlices(function* (cluster: Cluster) {
+  const misses = (yield* statedMisses(cluster)).filter(({ isAtRest }) => isAtRest);
+  if (misses.length === 0) return [];
+  const left = new Set((yield* statedMisses(withAmpleMemory(cluster))).map(targetKey));
+  return misses.filter((miss) => !left.has(targetKey(miss)));
+});
+
 /** Returns the targets that are missed today, and that an answer has to meet. */
-export function* wantedTargets(targets: KeptTargets): Misses {
-  const missed = yield* findMissedTargets(targets.today);
-  return missed.filter((miss) => miss.metBy === 'hardware' && mustKeep(targets, miss));
+export function* wantedTargets(targets: KeptTargets): Generator<Progress, readonly Target[], undefined> {
+  const { today, kinds } = targets;
+  const missed = yield* findMissedTargets(today);
+  const isAskedFor = ({ scope }: Target): boolean =>
+    !kinds || possibleFaults(today, kinds).some((fault) => scopeOf(today, fault) === scope);
+  return [
+    ...missed.filter((miss) => miss.metBy === 'hardware' && mustKeep(targets, miss)),
+    ...(yield* wantedAtRest(today)).filter(isAskedFor),
+  ];
 }
 
 /** Returns the targets that a variant misses, although they are met today or wanted. */

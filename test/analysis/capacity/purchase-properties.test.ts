@@ -102,6 +102,20 @@ it('after an option, the design survives and capacity orders nothing more', () =
   }, 4);
 });
 
+it('an option meets the targets of a role that has no memory even without a failure', () => {
+  const design =
+    designOf(`cluster C { version = "2008"  quorum { model = node_and_file_share_majority  witness = "//FS/W" } }
+    tier Gold { rto = 15m  disaster_rto = 4h }
+    defaults { group { tier = Gold }  node { memory = 32GB  memory_reserve = 4GB }  virtual_machine { memory = 4GB } }
+    site S0  site S1
+    node N0 { site = S0 }  node N1 { site = S1 }  node N2 { site = S0 }
+    group V0 { virtual_machine V0 }  group V1 { virtual_machine V1 }  group V2 { virtual_machine V2 }
+    group V3 { virtual_machine V3 { memory = 24GB } }`);
+  const applied = optionsOf(design.cluster).map((option) => runToEnd(applyOption(design, option)));
+  const ordersMore = applied.map((used) => 'design' in used && optionsOf(used.design.cluster).map(buysHardware));
+  expect(ordersMore).toEqual([[false], [false]]);
+});
+
 it('quick fixes and remedies buy what capacity orders', () => {
   checkLaw((design, options) => {
     if (options.length === 0) return 0;
