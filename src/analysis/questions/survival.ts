@@ -186,5 +186,6 @@ export function triedLocationKinds(cluster: Cluster, outcomes: readonly Outcome[
   const fatalAlone = fatal.filter(({ length }) => length === 1).flat();
   // What a lost link leaves running depends on the sites too.
   const fatalKinds = new Set(fatalAlone.map(({ kind }) => (kind === 'link' ? 'site' : kind)));
-  return locationKinds.filter((kind) => !fatalKinds.has(kind));
+  const isTested = (fault: Fault): boolean => untestedAmong(cluster, [fault]).length === 0;
+  return locationKinds.filter((kind) => !fatalKinds.has(kind) && possibleFaults(cluster, [kind]).every(isTested));
 }

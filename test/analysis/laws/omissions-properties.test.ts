@@ -102,3 +102,8 @@ it('a service that stayed down still does, or is not tested, when a fact is left
   fc.assert(property, { numRuns: propertyRuns(20) + examples.length, examples });
   expectCompared(compared, 60);
 });
+
+it('shows that a storage counts as mirrored if no question tries the loss of a site', () => {
+  const text = twoLocations('site', 'storage SAN\nnode Unplaced { memory = 128GB }');
+  expect(visibleCaveats(text, 'site').join()).toContain('mirrored between the sites');
+});
