@@ -5,7 +5,7 @@ import { isOfApplication } from '../../run/outages';
 import { firstStepOfOutage, outageAt } from '../../run/status/outage-steps';
 import type { ShownState } from '../../run/status/states';
 import { statusesAt, type Statuses } from '../../run/status/statuses';
-import { eventOf, subjectKey, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { eventOf, subjectKey, subjectOf, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { applicationsDownAt } from '../result/applications';
@@ -79,6 +79,18 @@ function abortedStarts(cluster: Cluster, run: Run, events: readonly TraceEvent[]
   });
 }
 
+/** Returns the roles that are back with their guest cluster. If one fails again in that instant, its outage has no end there. */
+function briefReturns(run: Run, events: readonly TraceEvent[], returns: readonly Fact[]): readonly Fact[] {
+  return returns
+    .filter(({ subject }) => subject.kind === 'guest_cluster')
+    .flatMap(({ subject: guest, event: back }) =>
+      events
+        .filter(({ subject, to }) => subject.kind === 'group' && subject.cluster === guest.name && to === 'online')
+        .filter(({ subject, time_ms }) => time_ms === back.time_ms && outageAt({ run, step: back.id }, subject))
+        .map((event) => ({ ...factOf('available', event), subject: subjectOf('group', event.subject.name) })),
+    );
+}
+
 /** An application follows its members, so it is reported after the last event that stops one or brings one back. */
 function applicationFacts(cluster: Cluster, run: Run, events: readonly TraceEvent[]): readonly Fact[] {
   const [first] = events;
@@ -117,7 +129,7 @@ export function outageFacts(cluster: Cluster, run: Run, events: readonly TraceEv
   );
   return [
     ...withoutImplied(cluster, [...losses, ...abortedStarts(cluster, run, events)]),
-    ...withoutImplied(cluster, returns),
+    ...withoutImplied(cluster, [...returns, ...briefReturns(run, events, returns)]),
     ...applicationFacts(cluster, run, events),
   ];
 }

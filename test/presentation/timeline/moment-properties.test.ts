@@ -170,3 +170,12 @@ it('each step shows one moment, also if a second fault is injected at any step',
   });
   fc.assert(property, { numRuns: propertyRuns(100) });
 });
+
+it('names a role of a guest cluster that is back, although it fails again in that instant', () => {
+  const cluster = clusterOf(`${guestDesign({ hosts: [1, 2, 3] })}\napplication Shop { needs = App }`);
+  const first = simulate(cluster, inputOfFaults(['fail disk "A disk"']));
+  const back_ms = first.outages.find(({ subject }) => subject.name === 'FC')?.to_ms ?? 0;
+  const run = simulate(cluster, injectActions(cluster, first.input, ['fail node HV-02'], back_ms).input);
+  const steps = stepsOf({ cluster, run, view: runViewOf(cluster, run, identity) });
+  expect(steps.find(({ words }) => words.includes('available again'))?.words).toContain('App is available again.');
+});
