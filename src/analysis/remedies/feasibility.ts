@@ -79,12 +79,13 @@ function overridesSqlServer(role: Changed<Group>): boolean {
   );
 }
 
-/** A replica in a failover cluster instance can only be manual. A design hides the warning for a stand-alone instance. */
+/** A replica in a failover cluster instance can only be manual, and an automatic failover takes two replicas. A design hides the warning for a stand-alone instance. */
 function automatesInstance(changed: Design, role: Changed<Group>): boolean {
   const { after } = role;
   const isDoubtful = (replica: Replica) => instanceAround(designWithFacts(changed), after, replica) !== undefined;
   return (
-    replicasGaining(role, 'isAutomatic').some(isDoubtful) &&
+    replicasGaining(role, 'isAutomatic').length > 0 &&
+    replicasWith(after, 'isAutomatic').some(isDoubtful) &&
     checkDesign(changed).some(
       ({ code, place }) => code === replicaOnClusterInstance.code && place.declaration === after.declaration,
     )

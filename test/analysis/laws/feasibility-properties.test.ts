@@ -64,3 +64,14 @@ it.each([
   fc.assert(property, { numRuns: propertyRuns(runs), endOnFailure: true });
   if (hasFixedCases) expect(refusals).toBeGreaterThan(0);
 });
+
+it('no remedy lets a replica take over by itself from one that may be in an instance', () => {
+  const design = designOf(`cluster SQL { version = "2012R2"  quorum { witness = "//FS/W" } }
+    node A  node B
+    group Sales { owner = A  availability_group Sales { replica A  replica B { failover_mode = manual } } }
+    storage SAN
+    disk Data { storage = SAN  volume "E:" }
+    group FCI { owner = A  physical_disk Data  resource Engine { type = "SQL Server"  depends_on = Data  possible_owners = [A] } }`);
+  const remedies = remediesIn(pageRemedies(design, { page: 'tolerance', failures: 1, kinds: ['node'] }));
+  expect(remedies.map(({ title }) => title).join()).not.toContain('automatically');
+});
