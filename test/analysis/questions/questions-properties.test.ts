@@ -244,7 +244,8 @@ describe.each([
     const losesQuestion = (text: string): void => {
       const design = designOf(text);
       const today = answersOf(design.cluster);
-      for (const question of [...today.ofSurvival, ...today.ofTargets]) {
+      const { ofSurvival, ofTargets } = today;
+      for (const question of [...ofSurvival, ...ofTargets]) {
         const texts = present(asCounted[question.attribute] ?? changing[question.attribute]);
         const change = answerEdits(design, {
           ...question,
@@ -254,8 +255,16 @@ describe.each([
         });
         const { cluster } = editedDesign(design, 'edits' in change ? change.edits : []);
         const after = answersOf(cluster);
-        const askedAgain = [...after.ofSurvival, ...after.ofTargets]
-          .filter(({ kind, attribute }) => kind === question.kind && attribute === question.attribute)
+        const isAlike = ({ kind, attribute }: typeof question): boolean =>
+          kind === question.kind && attribute === question.attribute;
+        // Both answers can ask about the owners. Each then offers the change that ends its own question.
+        const hasOwnOffer = (asked: readonly (typeof question)[]): boolean =>
+          question.form.kind === 'change' && !asked.includes(question) && asked.some(isAlike);
+        const askedAgain = [
+          ...(hasOwnOffer(ofSurvival) ? [] : after.ofSurvival),
+          ...(hasOwnOffer(ofTargets) ? [] : after.ofTargets),
+        ]
+          .filter(isAlike)
           .flatMap(({ names }) => names.filter((name) => question.names.includes(name)));
         expect(askedAgain, question.question).toEqual([]);
         if (question.attribute in changing || hasLiveMigration(cluster) !== hasLiveMigration(design.cluster)) continue;
