@@ -3,12 +3,21 @@ import type { PageVerdictView } from '../../protocol/pages';
 import type { ListedQuestion } from '../../protocol/questions';
 import { present } from '../../util/arrays';
 import { formatCount, paragraph } from '../../util/text';
-import { fittingHeadline } from '../headline-length';
+import { fitsHeadline, fittingHeadline } from '../headline-length';
 import { section, type Printout } from '../printout';
 import type { DesignVerdict } from '../tolerance/design-verdict';
 
 export function formatQuestionCount({ length }: readonly unknown[]): string {
   return formatCount(length, 'open question');
+}
+
+function countAfterHeadline({ length }: readonly unknown[]): string {
+  return `. ${formatCount(length, 'question is', 'questions are')} open`;
+}
+
+/** Checks whether {@link withQuestions} leaves the count out, because the headline is too long for it. */
+export function lacksRoomForCount({ mark, headline }: DesignVerdict, questions: readonly unknown[]): boolean {
+  return mark === 'amber' && !fitsHeadline(headline + countAfterHeadline(questions));
 }
 
 /** A green verdict becomes amber. A red one stays as it is. */
@@ -21,8 +30,7 @@ export function withQuestions(verdict: DesignVerdict, questions: readonly unknow
   } = verdict;
   if (questions.length === 0 || mark === 'red' || mark === 'none') return verdict;
   const count = formatQuestionCount(questions);
-  const end =
-    mark === 'green' ? `, with ${count}` : `. ${formatCount(questions.length, 'question is', 'questions are')} open`;
+  const end = mark === 'green' ? `, with ${count}` : countAfterHeadline(questions);
   return {
     ...verdict,
     mark: 'amber',

@@ -17,9 +17,11 @@ import type { RemedyQuestion } from '../../protocol/remedies';
 import type { ToleranceChoice } from '../../protocol/tolerance';
 import { maintenanceView } from '../maintenance/plan';
 import { type MarkedAnswer, markOfState } from '../printout';
+import { lacksRoomForCount } from '../questions/verdict';
 import { questionViews } from '../questions/view';
 import { targetsView } from '../targets/table';
-import { describeDesignErrors } from '../targets/verdict';
+import { describeDesignErrors, verdictOnTargets } from '../targets/verdict';
+import { withIgnoredValues } from '../tolerance/design-verdict';
 import { emptyResults, kindsOf, requestOf, withSteps } from '../tolerance/results';
 import { tolerancePageSteps } from '../tolerance/steps';
 import { toleranceVerdict } from '../tolerance/verdict';
@@ -33,9 +35,12 @@ export function* targetsHeadline({ design, answer }: AnsweredDesign<TargetsVerdi
   const { cluster } = design;
   const errors = describeDesignErrors(errorFindings(design));
   const questions = yield* targetQuestions(new FailureSimulator(cluster), answer, errors);
-  const { verdict, facts } = targetsView(cluster, answer, errors, questions);
+  const { verdict, facts, questions: views = [] } = targetsView(cluster, answer, errors, questions);
   // A red headline does not count the facts that may still turn it.
-  return withQuestionCount(headlineOfVerdict(verdict), verdict.state === 'failed' ? facts : []);
+  if (verdict.state === 'failed') return withQuestionCount(headlineOfVerdict(verdict), facts);
+  const open = [...views, ...facts];
+  const lacksCount = lacksRoomForCount(withIgnoredValues(cluster, verdictOnTargets(answer, errors)), open);
+  return withQuestionCount(headlineOfVerdict(verdict), lacksCount ? open : []);
 }
 
 function* toleranceHeadline(design: Design, choice: ToleranceChoice): Work<MarkedAnswer> {

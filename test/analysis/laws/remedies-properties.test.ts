@@ -5,6 +5,7 @@ import { servicesOf } from '../../../src/analysis/failures/services';
 import type { RemedyView } from '../../../src/protocol/remedies';
 import { run } from '../../cli/run';
 import { clusterOf } from '../../support/design';
+import { readFixture } from '../../support/fixtures';
 import { hasFixedCases, propertyRuns } from '../../support/property-runs';
 import { anyDesign } from '../any-design';
 import { anyDesignWithMistakes } from './any-mistakes';
@@ -69,4 +70,9 @@ it.each<readonly [string, (text: string) => readonly string[], fc.Arbitrary<stri
   });
   await fc.assert(property, { numRuns: propertyRuns(runs) });
   if (hasFixedCases) expect(applied).toBeGreaterThan(0);
+});
+
+it('a remedy counts the questions for which its headline has no room', async () => {
+  const { remedies = [] } = await jsonOf(['targets', '--remedies'], readFixture('remedies/long-headline.hacluster'));
+  expect(remedies[0]?.then).toMatch(/is ignored\. \d+ questions? (?:is|are) open\.$/);
 });
