@@ -11,8 +11,8 @@ import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { isMissed } from '../recovery/option';
 import { scopeOf } from '../recovery/scope';
-import { figureNames, hasTargets, targetNames, targetsOfDesign, type FigureName } from '../targets/misses';
-import { checkTargets, type TargetResult, type TargetsVerdict } from '../targets/targets';
+import { figureNames, hasTargets, targetNames, targetsOfDesign } from '../targets/misses';
+import { checkTargets, type TargetsVerdict } from '../targets/targets';
 import { findGivenUp, lossesToday } from './location-losses';
 import { findLostTargets, mustKeep, targetKey, type KeptTargets, type LostTarget, type Target } from './lost-targets';
 import { withAmpleMemory } from './more-memory';
@@ -27,23 +27,26 @@ export interface MissedTarget extends LostTarget {
   readonly setting?: string;
 }
 
+type AnyMiss = Omit<MissedTarget, 'fault'> & { readonly fault: Fault | undefined };
+
 type Misses = Generator<Progress, readonly MissedTarget[], undefined>;
 
-function inheritsTarget({ scope, tier }: TargetResult, figure: FigureName): boolean {
-  const name = targetNames[figure];
-  return scope === 'disaster' && targetAttribute(tier, scope, name) === name;
-}
-
-function missesIn({ results }: TargetsVerdict): readonly MissedTarget[] {
+/** Returns the misses after a failure, and those without one. */
+function allMissesIn({ results }: TargetsVerdict): readonly AnyMiss[] {
   return results.flatMap((result) =>
-    figureNames.flatMap((figure): readonly MissedTarget[] => {
-      const { holder, scope, targets } = result;
+    figureNames.flatMap((figure): readonly AnyMiss[] => {
+      const { holder, scope, tier, targets } = result;
       const { status, fault, option } = result[figure];
-      if (!isMissed(status) || !fault) return [];
-      const isInherited = inheritsTarget(result, figure);
+      if (!isMissed(status)) return [];
+      const name = targetNames[figure];
+      const isInherited = scope === 'disaster' && targetAttribute(tier, scope, name) === name;
       return [{ holder, scope, targets, fault, figure, ms: option[figure].ms, metBy: 'nothing', isInherited }];
     }),
   );
+}
+
+function missesIn(verdict: TargetsVerdict): readonly MissedTarget[] {
+  return allMissesIn(verdict).filter((miss): miss is MissedTarget => miss.fault !== undefined);
 }
 
 /** Returns those of some targets that a variant no longer misses after any of the faults. */
@@ -86,19 +89,14 @@ export const findMissedTargets = memoizeSlices(function* (cluster: Cluster): Mis
   return misses.map((miss) => (lackingMemory.has(miss) ? { ...miss, ...remedy } : miss));
 });
 
-/** Returns the stated targets that a design misses, after a failure or without one. */
-function* statedMisses(cluster: Cluster): Generator<Progress, readonly (Target & { isAtRest: boolean })[], undefined> {
+function* statedMisses(cluster: Cluster): Generator<Progress, readonly AnyMiss[], undefined> {
   const verdict = yield* targetsOfDesign(new FailureSimulator(cluster));
-  return (verdict?.results ?? []).flatMap((result) =>
-    figureNames
-      .filter((figure) => isMissed(result[figure].status) && !inheritsTarget(result, figure))
-      .map((figure) => ({ holder: result.holder, scope: result.scope, figure, isAtRest: !result[figure].fault })),
-  );
+  return verdict ? allMissesIn(verdict).filter(({ isInherited }) => !isInherited) : [];
 }
 
 /** Returns the targets of services that lack memory even without a failure, as far as more memory meets them. */
 const wantedAtRest = memoizeSlices(function* (cluster: Cluster) {
-  const misses = (yield* statedMisses(cluster)).filter(({ isAtRest }) => isAtRest);
+  const misses = (yield* statedMisses(cluster)).filter(({ fault }) => !fault);
   if (misses.length === 0) return [];
   const left = new Set((yield* statedMisses(withAmpleMemory(cluster))).map(targetKey));
   return misses.filter((miss) => !left.has(targetKey(miss)));

@@ -11,13 +11,14 @@ export function formatQuestionCount({ length }: readonly unknown[]): string {
   return formatCount(length, 'open question');
 }
 
-function countAfterHeadline({ length }: readonly unknown[]): string {
-  return `. ${formatCount(length, 'question is', 'questions are')} open`;
+/** Returns `2 questions are open`. */
+export function describeOpenQuestions({ length }: readonly unknown[]): string {
+  return `${formatCount(length, 'question is', 'questions are')} open`;
 }
 
 /** Checks whether {@link withQuestions} leaves the count out, because the headline is too long for it. */
 export function lacksRoomForCount({ mark, headline }: DesignVerdict, questions: readonly unknown[]): boolean {
-  return mark === 'amber' && !fitsHeadline(headline + countAfterHeadline(questions));
+  return mark === 'amber' && !fitsHeadline(`${headline}. ${describeOpenQuestions(questions)}`);
 }
 
 /** A green verdict becomes amber. A red one stays as it is. */
@@ -30,7 +31,7 @@ export function withQuestions(verdict: DesignVerdict, questions: readonly unknow
   } = verdict;
   if (questions.length === 0 || mark === 'red' || mark === 'none') return verdict;
   const count = formatQuestionCount(questions);
-  const end = mark === 'green' ? `, with ${count}` : countAfterHeadline(questions);
+  const end = mark === 'green' ? `, with ${count}` : `. ${describeOpenQuestions(questions)}`;
   return {
     ...verdict,
     mark: 'amber',

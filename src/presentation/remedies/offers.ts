@@ -19,9 +19,10 @@ import { requiredKinds } from '../../model/must-survive';
 import type { ChangedFile, RemedyView } from '../../protocol/remedies';
 import { distinct } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
-import { formatCount, formatNumber, formatSome, paragraph } from '../../util/text';
+import { formatNumber, formatSome, paragraph } from '../../util/text';
 import { describeGap } from '../assumptions';
 import type { MarkedAnswer } from '../printout';
+import { describeOpenQuestions } from '../questions/verdict';
 import { describeGain } from './gain';
 import { describeSideEffects } from './side-effects';
 
@@ -55,8 +56,8 @@ export function describeNoRemedy(cluster: Cluster, lastResort?: string): string 
 export const lastResortOfMaintenance = 'Announce the outage.';
 
 /** For a headline that does not count its open questions itself. */
-export function withQuestionCount({ mark, text }: MarkedAnswer, { length }: readonly unknown[]): MarkedAnswer {
-  return { mark, text: paragraph(text, length > 0 && `${formatCount(length, 'question is', 'questions are')} open.`) };
+export function withQuestionCount({ mark, text }: MarkedAnswer, questions: readonly unknown[]): MarkedAnswer {
+  return { mark, text: paragraph(text, questions.length > 0 && `${describeOpenQuestions(questions)}.`) };
 }
 
 export function changedFiles(original: Design, changed: Design): readonly ChangedFile[] {
