@@ -40,6 +40,7 @@ export interface MaintenanceStepView {
   readonly moveBack: string | null;
   /** The steps for guest clusters and NLB clusters; null if there are none. */
   readonly guestsBefore: string | null;
+  readonly guestsBeforeFailback: string | null;
   readonly guestsAfter: string | null;
   readonly drain: string;
   /** Updates and restart; at least as long as the host takes to start. */

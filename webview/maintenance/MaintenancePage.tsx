@@ -253,6 +253,7 @@ function Step({ step, index, order, catchUp, act, reorder }: StepProps): VNode {
           and restart
           <span>{update}</span>
         </dd>
+        <GuestSteps text={step.guestsBeforeFailback} />
         {back !== null && [
           <dt key="return">Return</dt>,
           <dd key="return time">

@@ -16,8 +16,8 @@ export type GuestStep =
   | { readonly action: 'drain_nlb_host' | 'start_nlb_host'; readonly member: string }
   | { readonly action: 'wait_for_witness'; readonly guest: string };
 
-/** What an administrator does before the drain of a host, and when it is back. */
-export type GuestSteps = Readonly<Record<'before' | 'after', readonly GuestStep[]>>;
+/** What an administrator does before the drain of a host, before its failback, and when it is back. */
+export type GuestSteps = Readonly<Record<'before' | 'beforeFailback' | 'after', readonly GuestStep[]>>;
 
 /** Checks whether a virtual machine is on the host of an update, and does not move live. */
 export function interruptsMachine({ moves, stuck }: HostUpdate, { name }: VirtualMachine): boolean {
@@ -43,13 +43,27 @@ function startsAfter(steps: readonly GuestStep[]): readonly GuestStep[] {
   return steps.flatMap((step) => (step.action === 'drain_nlb_host' ? { ...step, action: 'start_nlb_host' } : []));
 }
 
-/** A witness can vote much later than its server is back. The run waits for that, so the administrator has to wait too. */
-export function waitsForGuestWitnesses(events: readonly TraceEvent[]): readonly GuestStep[] {
+function waitsForGuestWitnesses(events: readonly TraceEvent[]): readonly GuestStep[] {
   const returns = events.filter(
     ({ subject, from, to }) => subject.kind === 'witness' && from === 'failed' && to === 'online',
   );
   const guests = distinct(returns.flatMap(({ subject }) => subject.cluster ?? []));
   return guests.map((guest) => ({ action: 'wait_for_witness', guest }));
+}
+
+/** A witness can vote much later than its server is back. The run waits for that, so the administrator has to wait too. */
+export function withWitnessWaits(
+  { profile }: Cluster,
+  steps: GuestSteps,
+  { failsBack, resumed_ms }: HostUpdate,
+  events: readonly TraceEvent[],
+): GuestSteps {
+  const precedesFailback = ({ time_ms }: TraceEvent): boolean => profile.drains && failsBack && time_ms < resumed_ms;
+  return {
+    ...steps,
+    beforeFailback: waitsForGuestWitnesses(events.filter(precedesFailback)),
+    after: [...waitsForGuestWitnesses(events.filter((event) => !precedesFailback(event))), ...steps.after],
+  };
 }
 
 /** The preparation of one host. */
@@ -140,9 +154,9 @@ export function prepareGuests(
 ): GuestSteps {
   const position = plain.findIndex((step) => step.host === host.name);
   const update = plain[position];
-  if (!update) return { before: [], after: [] };
+  if (!update) return { before: [], beforeFailback: [], after: [] };
   const preparation = { cluster, run, guests, update, later: plain.slice(position + 1) };
   const ahead = guests.flatMap((guest) => moveMemberAhead(preparation, guest));
   const relief = relieveMembers(preparation, distinct(guests.flatMap((guest) => leavingMembers(preparation, guest))));
-  return { before: [...ahead, ...relief], after: startsAfter(relief) };
+  return { before: [...ahead, ...relief], beforeFailback: [], after: startsAfter(relief) };
 }

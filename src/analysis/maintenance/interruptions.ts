@@ -247,8 +247,8 @@ export function interruptionsIn(
       Math.min(timeOfReturn(cluster, run, service, outage) ?? end_ms, next?.from_ms ?? end_ms) - outage.from_ms;
     const during = [...(before?.during ?? [])];
     const earlier = during.at(-1)?.host === host ? during.pop() : undefined;
-    const spans = ({ started_ms, resumed_ms }: HostUpdate): boolean =>
-      outage.from_ms < started_ms && (outage.to_ms ?? end_ms) >= resumed_ms;
+    const spans = ({ started_ms, booted_ms }: HostUpdate): boolean =>
+      outage.from_ms < started_ms && (outage.to_ms ?? end_ms) >= booted_ms;
     const loss = outage.to_ms === null ? withParts(cluster, run, lossIn(run, service)) : undefined;
     const obstacle = longestObstacle([outage]);
     found.set(key, {

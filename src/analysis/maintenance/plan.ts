@@ -25,7 +25,7 @@ import {
   interruptsMachine,
   performGuestSteps,
   prepareGuests,
-  waitsForGuestWitnesses,
+  withWitnessWaits,
   type ClusterOfGuests,
   type GuestSteps,
 } from './guest-steps';
@@ -343,15 +343,15 @@ function* updateHosts(
     }
     const from_ms = nextActionTime(running);
     const firstEvent = running.events.length;
-    const guestSteps = prepareGuests(cluster, running, host, guests, plain);
-    const ahead = machineNames(guestSteps.before.flatMap((step) => (step.action === 'move_member' ? step.group : [])));
+    const prepared = prepareGuests(cluster, running, host, guests, plain);
+    const ahead = machineNames(prepared.before.flatMap((step) => (step.action === 'move_member' ? step.group : [])));
     const movesAhead = movesOf(cluster, running.state, running.events.slice(firstEvent), host, ahead);
     const { run: continued, drained, shortage } = takeDownGently(cluster, running, host, moveFirst);
     running = continued;
     const departure = { ...drained, from_ms, moves: [...movesAhead, ...drained.moves] };
     const update = bringHostBack(cluster, running, host, departure, update_ms);
-    const after = [...waitsForGuestWitnesses(running.events.slice(firstEvent)), ...guestSteps.after];
-    updates.push(withGuestsBack(running, { ...update, shortage, guestSteps: { ...guestSteps, after } }));
+    const guestSteps = withWitnessWaits(cluster, prepared, update, running.events.slice(firstEvent));
+    updates.push(withGuestsBack(running, { ...update, shortage, guestSteps }));
   }
   const run = running.finish();
   const breakdowns = breakdownsIn(cluster, run, updates);
@@ -409,7 +409,7 @@ export function* planMaintenance(
       ...risks,
       driveRisk: driveRiskOf(cluster, run, update),
       savingInDrain: saveTimeBetween(saves, update.from_ms, update.drained_ms),
-      savingInReturn: saveTimeBetween(saves, update.resumed_ms, update.returned_ms),
+      savingInReturn: saveTimeBetween(saves, update.booted_ms, update.returned_ms),
     });
   }
 

@@ -3,6 +3,7 @@ import { parseAction } from '../../language/parser/parse';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { isOtherRole, type ClusterNode, type Group } from '../../model/elements';
+import { membersOf } from '../../model/guest-clusters';
 import { machinesOf } from '../../model/owners';
 import { hasAvailabilityGroup, storagesOf } from '../../model/replicas';
 import { effectiveOfflineAction } from '../../model/ties';
@@ -41,6 +42,8 @@ export interface HostUpdate {
   readonly drained_ms: number;
   /** When it is switched on again. */
   readonly started_ms: number;
+  /** When it has booted. It is resumed then, unless its failback has to wait. */
+  readonly booted_ms: number;
   readonly resumed_ms: number;
   /** When its groups are back. */
   readonly returned_ms: number;
@@ -273,6 +276,7 @@ export function tryRefusedDrain(run: StepwiseRun, host: ClusterNode): RefusedDra
 export type DrainedHost = Omit<
   HostUpdate,
   | 'started_ms'
+  | 'booted_ms'
   | 'resumed_ms'
   | 'returned_ms'
   | 'to_ms'
@@ -345,13 +349,35 @@ function isAboutCopies({ kind, subject }: TraceEvent): boolean {
   return subject.kind === 'storage' || subject.kind === 'replica' || (kind === 'storage' && subject.kind === 'disk');
 }
 
+function groupsStoppedBy(events: readonly TraceEvent[]): readonly string[] {
+  return events
+    .flatMap(({ changes }) => changes)
+    .filter(({ subject, before }) => subject.kind === 'group' && before === 'online')
+    .map(({ subject }) => subject.name);
+}
+
+function areOnline(state: ClusterState, groups: readonly string[]): boolean {
+  return groups.every((group) => state.get('group', group, 'state') === 'online');
+}
+
 /** Waits until the roles that these events have stopped are back. One that has failed only returns after its retry period. */
 function waitForStopped(run: StepwiseRun, events: readonly TraceEvent[]): void {
-  const stopped = events
-    .flatMap(({ changes }) => changes)
-    .filter(({ subject, before }) => subject.kind === 'group' && before === 'online');
-  run.waitForRetries(() => stopped.every(({ subject }) => run.state.get('group', subject.name, 'state') === 'online'));
+  const stopped = groupsStoppedBy(events);
+  run.waitForRetries(() => areOnline(run.state, stopped));
   run.wait();
+}
+
+/** Checks whether a failback would interrupt a member of a guest cluster whose witness does not vote. */
+function risksGuestQuorum(cluster: Cluster, { moves }: DrainedHost, events: readonly TraceEvent[]): boolean {
+  const interrupted = new Set(moves.filter(({ mode }) => mode !== 'live').map(({ machine }) => machine));
+  const ofWitnesses = events.filter(
+    ({ subject, to }) => subject.kind === 'witness' && (to === 'failed' || to === 'online'),
+  );
+  return cluster.guestClusters.all.some(
+    (guest) =>
+      membersOf(cluster, guest).some(({ name }) => interrupted.has(name)) &&
+      ofWitnesses.findLast(({ subject }) => subject.cluster === guest.name)?.to === 'failed',
+  );
 }
 
 /** Starts a host after its updates, and waits until its groups are back and its data is up to date. */
@@ -368,8 +394,8 @@ export function bringHostBack(
     run.events.slice(run.events.findLastIndex(({ time_ms }) => time_ms < from_ms) + 1);
   const boot_ms = roundUp(host.values.boot_time);
   // A host is off for a minimum time, however short the updates are.
-  const resumed_ms = drained_ms + Math.max(roundUp(update_ms), boot_ms + 2 * second_ms);
-  const started_ms = resumed_ms - boot_ms;
+  const booted_ms = drained_ms + Math.max(roundUp(update_ms), boot_ms + 2 * second_ms);
+  const started_ms = booted_ms - boot_ms;
   run.runUntil(started_ms - 1);
   const leaving = movesOf(cluster, state, eventsOfStep(), host, stuck);
   const starting = leaving.filter(({ machine }) => !isOnline(state, machine));
@@ -385,10 +411,24 @@ export function bringHostBack(
 
   const name = writeName(host.name);
   const failsBack = !hasOutdatedCopy(cluster, state, host);
-  const resume = cluster.profile.drains
-    ? [actionAt(resumed_ms, `resume node ${name}${failsBack ? ' failback' : ''}`)]
-    : [];
-  run.perform([actionAt(started_ms, `start node ${name}`), ...resume]);
+  const { drains } = cluster.profile;
+  // A role that is off may need the host, so the host does not stay paused then.
+  const waitsForWitness =
+    drains &&
+    failsBack &&
+    risksGuestQuorum(cluster, departure, eventsOfStep()) &&
+    areOnline(state, groupsStoppedBy(eventsOfStep()));
+  const start = actionAt(started_ms, `start node ${name}`);
+  const resume = `resume node ${name}${failsBack ? ' failback' : ''}`;
+  let resumed_ms = booted_ms;
+  if (waitsForWitness) {
+    run.perform([start]);
+    run.wait();
+    resumed_ms = Math.max(booted_ms, nextActionTime(run));
+    run.perform([actionAt(resumed_ms, resume)]);
+  } else {
+    run.perform(drains ? [start, actionAt(resumed_ms, resume)] : [start]);
+  }
   run.wait();
   const returning = movedFirst.flatMap(({ group }) => cluster.groups.get(group.toLowerCase()) ?? []);
   moveOneByOne(run, returning, host);
@@ -416,6 +456,6 @@ export function bringHostBack(
   const atShutdown = leaving.map((move) =>
     starting.includes(move) ? { ...move, ms: firstOutage(events, move.machine) } : move,
   );
-  const times = { started_ms, resumed_ms, returned_ms, to_ms };
+  const times = { started_ms, booted_ms, resumed_ms, returned_ms, to_ms };
   return { ...departure, ...times, atShutdown, rolesAtShutdown, off, preempted, failsBack, movesBack };
 }

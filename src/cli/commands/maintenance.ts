@@ -68,8 +68,12 @@ function stepReport(step: MaintenanceStep): object {
     preempted: machineNames(step.preempted),
     stopped_first: step.stoppedFirst.map(({ name }) => name),
     moved_first: step.memoryMoves.map(({ group, from, to }) => ({ group: group.name, from: from.name, to: to.name })),
-    ...(guestSteps.before.length + guestSteps.after.length > 0 && {
-      guest_steps: { before: guestSteps.before.map(guestStepReport), after: guestSteps.after.map(guestStepReport) },
+    ...(Object.values(guestSteps).flat().length > 0 && {
+      guest_steps: {
+        before: guestSteps.before.map(guestStepReport),
+        before_failback: guestSteps.beforeFailback.map(guestStepReport),
+        after: guestSteps.after.map(guestStepReport),
+      },
     }),
     reserve: risk === undefined,
     risk: risk ? riskJson(risk) : null,

@@ -30,6 +30,10 @@ function guestInstruction(cluster: Cluster, step: GuestStep): string {
   return `Unless ${group.name} is on ${to}, run this there, and wait until ${result}: ${command}`;
 }
 
+export function guestInstructions(cluster: Cluster, steps: readonly GuestStep[]): readonly string[] {
+  return steps.map((step) => guestInstruction(cluster, step));
+}
+
 function outagesDuring({ interrupted }: Maintenance, step: MaintenanceStep): readonly PlannedOutage[] {
   return interrupted.filter(({ during }) => during.some(({ host }) => host === step.host));
 }
@@ -38,12 +42,8 @@ export function instructionsBeforeDrain(cluster: Cluster, plan: Maintenance, ste
   const stopsController = outagesDuring(plan, step).some(({ isSpareController }) => isSpareController);
   return [
     ...(stopsController ? [`Check that a domain controller that is not on ${step.host} serves.`] : []),
-    ...step.guestSteps.before.map((guestStep) => guestInstruction(cluster, guestStep)),
+    ...guestInstructions(cluster, step.guestSteps.before),
   ];
-}
-
-export function instructionsAfterUpdate(cluster: Cluster, { guestSteps }: MaintenanceStep): readonly string[] {
-  return guestSteps.after.map((guestStep) => guestInstruction(cluster, guestStep));
 }
 
 /** The cluster of the hosts does not see whether a virtual machine that a step has interrupted is back in its own cluster. */

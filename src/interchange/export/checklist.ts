@@ -6,7 +6,7 @@ import type { Cluster } from '../../model/cluster';
 import { isPool } from '../../model/pools';
 import { availabilityResourcesOf, hasAvailabilityGroup } from '../../model/replicas';
 import { checklistFunctions } from './checklist-functions';
-import { instructionsAfterUpdate, instructionsBeforeDrain, rejoinInstructions } from './checklist-guests';
+import { guestInstructions, instructionsBeforeDrain, rejoinInstructions } from './checklist-guests';
 import { firstCommands } from './powershell/preamble';
 import { commentText, indented, literal, previewComment, scriptText } from './powershell/text';
 
@@ -110,6 +110,7 @@ function bringBackCommands(cluster: Cluster, plan: Maintenance, step: Maintenanc
   const resume = [
     `Wait-Node ${name} 'Paused', 'Up'`,
     ...storageMode(cluster, host, 'Disable'),
+    ...confirmations(guestInstructions(cluster, step.guestSteps.beforeFailback), 'done'),
     ...(failsBack ? [] : ['# The roles stay where they are, because the replicas of disks have to catch up first.']),
     `if ((Get-Node ${name}).State -eq 'Paused') { Resume-ClusterNode -Name ${name} -Failback ${failsBack ? 'Immediate' : 'NoFailback'} | Out-Host }`,
   ];
@@ -121,7 +122,7 @@ function bringBackCommands(cluster: Cluster, plan: Maintenance, step: Maintenanc
     'Wait-Role $roles',
     ...step.movesBack.map(memoryMoveCommand),
     ...(staying ? [`Read-Answer ${literal(`Check that these run again: ${staying}.`)} 'done' | Out-Null`] : []),
-    ...confirmations(instructionsAfterUpdate(cluster, step), 'done'),
+    ...confirmations(guestInstructions(cluster, step.guestSteps.after), 'done'),
     ...confirmations(rejoinInstructions(cluster, plan, step), 'up'),
     'Wait-Check { Get-Problem } -Seconds 60',
   ];
@@ -133,7 +134,7 @@ function hostCommands(cluster: Cluster, plan: Maintenance, step: MaintenanceStep
     return [
       ...instructionsBeforeDrain(cluster, plan, step),
       `Move the groups off ${step.host}, install the updates, and restart it.`,
-      ...instructionsAfterUpdate(cluster, step),
+      ...guestInstructions(cluster, step.guestSteps.after),
       ...rejoinInstructions(cluster, plan, step),
     ].map((instruction) => `# ${commentText(instruction)}`);
   }

@@ -84,7 +84,7 @@ function riskOf(
 }
 
 function stepView(cluster: Cluster, plan: Maintenance, start: string, step: MaintenanceStep): MaintenanceStepView {
-  const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms } = step;
+  const { host, from_ms, drained_ms, booted_ms, resumed_ms, returned_ms, to_ms } = step;
   const roleMoves = [...step.roleMoves, ...step.rolesAtShutdown];
   const moves = [...step.moves, ...step.atShutdown];
   const load = [
@@ -109,11 +109,12 @@ function stepView(cluster: Cluster, plan: Maintenance, start: string, step: Main
     moveFirst: describeMoves(step.memoryMoves) || null,
     moveBack: describeMoves(step.movesBack) || null,
     guestsBefore: describeGuestSteps(step.guestSteps.before) || null,
+    guestsBeforeFailback: describeGuestSteps(step.guestSteps.beforeFailback) || null,
     guestsAfter: describeGuestSteps(step.guestSteps.after) || null,
     failovers: describeFailovers(step) ?? null,
     drain: formatSeconds(drained_ms - from_ms),
-    update: formatSeconds(resumed_ms - drained_ms),
-    back: returned_ms > resumed_ms ? formatSeconds(returned_ms - resumed_ms) : null,
+    update: formatSeconds(booted_ms - drained_ms),
+    back: returned_ms > booted_ms ? formatSeconds(returned_ms - booted_ms) : null,
     repair: to_ms > returned_ms ? formatSeconds(to_ms - returned_ms) : null,
     targets: movesByTarget(plan, moves, roleMoves).map(({ host: target, services }) => ({
       host: target,

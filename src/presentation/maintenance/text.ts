@@ -86,8 +86,8 @@ function stepTable(cluster: Cluster, plan: Maintenance): Printout {
   if (plan.steps.length === 0) return [];
   const all: readonly (readonly [string, (step: MaintenanceStep) => number])[] = [
     ['Drain', (step) => step.drained_ms - step.from_ms],
-    ['Update', (step) => step.resumed_ms - step.drained_ms],
-    ['Return', (step) => step.returned_ms - step.resumed_ms],
+    ['Update', (step) => step.booted_ms - step.drained_ms],
+    ['Return', (step) => step.returned_ms - step.booted_ms],
     [capitalised(catchUpLabel(cluster, 'storage repair')), (step) => step.to_ms - step.returned_ms],
   ];
   const phases = all.filter(([, lengthOf]) => plan.steps.some((step) => lengthOf(step) > 0));
@@ -110,6 +110,8 @@ export function stepLines({ breakdowns }: Maintenance, step: MaintenanceStep): r
       `Before ${host}, stop ${formatList(stoppedFirst.map(({ name }) => name))} to free memory.`,
     failovers && `Before ${host}, fail over ${failovers}.`,
     memoryMoves.length > 0 && `Before ${host}, move live: ${describeMoves(memoryMoves)}.`,
+    guestSteps.beforeFailback.length > 0 &&
+      `Before you resume ${host}, ${describeGuestSteps(guestSteps.beforeFailback)}.`,
     movesBack.length > 0 && `After ${host}, move back live: ${describeMoves(movesBack)}.`,
     guestSteps.after.length > 0 && `After ${host}, ${describeGuestSteps(guestSteps.after)}.`,
     ...breakdowns.filter((one) => one.host === host).map(({ text }) => `${host}: ${text}.`),

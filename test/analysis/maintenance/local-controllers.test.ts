@@ -41,21 +41,20 @@ const withGuests = (
   guest_cluster G { members = [S1, S2]  quorum { witness = "\\${server}\G" }  group R { generic_service Orders } }`;
 
 it.each([
-  ['DC1', 'low', false, ['A']],
-  ['DC1', 'medium', true, ['A']],
-  ['DC2', 'low', true, ['D']],
-  ['FILES', 'low', true, []],
-])(
-  'a plan with a guest witness on %s and members of %s priority is possible: %s',
-  (server, priority, isPossible, hosts) => {
-    const { plan } = maintenanceOf(clusterOf(withGuests(server, `priority = ${priority}`)));
-    const waiting = plan.steps.filter(({ guestSteps }) =>
-      guestSteps.after.some(({ action }) => action === 'wait_for_witness'),
-    );
-    expect(plan.isPossible).toBe(isPossible);
-    expect(waiting.map(({ host }) => host)).toEqual(hosts);
-  },
-);
+  ['DC1', 'low', ['A beforeFailback']],
+  ['DC1', 'medium', ['A after']],
+  ['DC2', 'low', ['D after']],
+  ['FILES', 'low', []],
+])('a plan with a guest witness on %s and members of %s priority waits for it: %j', (server, priority, expected) => {
+  const { plan } = maintenanceOf(clusterOf(withGuests(server, `priority = ${priority}`)));
+  const waits = plan.steps.flatMap(({ host, guestSteps }) =>
+    Object.entries(guestSteps)
+      .filter(([, steps]) => steps.some(({ action }) => action === 'wait_for_witness'))
+      .map(([when]) => `${host} ${when}`),
+  );
+  expect(plan.isPossible).toBe(true);
+  expect(waits).toEqual(expected);
+});
 
 it.each([
   ['2008', ''],
@@ -68,10 +67,17 @@ it.each([
   expect(checklist).toContain('Wait until all nodes of these clusters in virtual machines are up: G.');
 });
 
-it('says that a guest cluster loses quorum without its witness', () => {
+it('the checklist waits for a guest witness before the failback interrupts a member', () => {
   const cluster = clusterOf(withGuests('DC1', 'priority = low'));
+  const checklist = maintenanceChecklist(cluster, maintenanceOf(cluster).plan, []);
+  expect(checklist).toMatch(/guest cluster G is online.*\s+.*Resume-ClusterNode -Name 'A'/);
+});
+
+it('says that a guest cluster loses quorum if the failback cannot wait for its witness', () => {
+  const pinned = 'group P { owner = A  virtual_machine P { possible_owners = [A] } }';
+  const cluster = clusterOf(`${withGuests('DC1', 'priority = low')}\n${pinned}`);
   const { plan } = maintenanceOf(cluster);
-  expect(describeObstacles(plan)).toEqual(['DC1 is off while a node restarts', 'G loses quorum']);
+  expect(describeObstacles(plan)).toContain('G loses quorum');
   expect(groupInterruptions(cluster, plan).at(-1)).toMatchObject({
     explanation:
       'A guest cluster loses quorum if too many members are interrupted together, or a member and its witness.',

@@ -51,8 +51,7 @@ function expectNothingLost(cluster: Cluster, { steps }: Maintenance, { events, o
     const waitsForClients = (time_ms: number): boolean =>
       waits.findLast((wait) => wait.from_ms < time_ms)?.why === 'reconnect';
     const isLong = steps.some(
-      (step) =>
-        from_ms < step.started_ms && (to_ms ?? Infinity) >= step.resumed_ms && !waitsForClients(step.started_ms),
+      (step) => from_ms < step.started_ms && (to_ms ?? Infinity) >= step.booted_ms && !waitsForClients(step.started_ms),
     );
     return isLong && findService(cluster, subject) !== undefined;
   });
