@@ -21,7 +21,7 @@ export interface MaintenanceStepView {
   readonly host: string;
   readonly from_ms: number;
   readonly drained_ms: number;
-  readonly resumed_ms: number;
+  readonly booted_ms: number;
   readonly returned_ms: number;
   readonly to_ms: number;
   /** `22:00 to 22:25` */

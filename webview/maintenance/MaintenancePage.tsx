@@ -100,14 +100,14 @@ function TimeLine({ steps, ticks, shown }: MaintenanceView & { readonly shown: n
             </span>
           ))}
       </div>
-      {steps.slice(0, shown).map(({ host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, risk }) => (
+      {steps.slice(0, shown).map(({ host, from_ms, drained_ms, booted_ms, returned_ms, to_ms, risk }) => (
         <div key={host} class="host">
           <b title={host}>{host}</b>
           <span>
             <Bar from={0} to={from_ms} all={all} kind="running" />
             <Bar from={from_ms} to={drained_ms} all={all} kind="draining" />
-            <Bar from={drained_ms} to={resumed_ms} all={all} kind="away" />
-            <Bar from={resumed_ms} to={returned_ms} all={all} kind="returning" />
+            <Bar from={drained_ms} to={booted_ms} all={all} kind="away" />
+            <Bar from={booted_ms} to={returned_ms} all={all} kind="returning" />
             <Bar from={returned_ms} to={to_ms} all={all} kind="repairing" />
             <Bar from={to_ms} to={all} all={all} kind="running" />
             {risk !== null && <Bar from={from_ms} to={risk.until_ms} all={all} kind="unsafe" />}

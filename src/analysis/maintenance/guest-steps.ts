@@ -6,7 +6,7 @@ import { membersOf } from '../../model/guest-clusters';
 import type { TraceEvent } from '../../run/trace';
 import type { StepwiseRun } from '../../simulation/simulate';
 import { distinct } from '../../util/arrays';
-import { ownerOf, perform, type HostUpdate } from './update-host';
+import { eventsSince, ownerOf, perform, risksGuestQuorum, type HostUpdate } from './update-host';
 
 export type ClusterOfGuests = GuestCluster | NlbCluster;
 
@@ -51,18 +51,37 @@ function waitsForGuestWitnesses(events: readonly TraceEvent[]): readonly GuestSt
   return guests.map((guest) => ({ action: 'wait_for_witness', guest }));
 }
 
+/** Without a failback, members would gather on the other hosts, and a later drain would interrupt them together. */
+function movesBackOfMembers(cluster: Cluster, run: StepwiseRun, { host, moves }: HostUpdate): readonly GuestStep[] {
+  const groups = [...cluster.guestClusters.all, ...cluster.nlbClusters.all]
+    .flatMap((guest) => membersOf(cluster, guest))
+    .filter(({ name }) => moves.some(({ machine, mode }) => machine === name && mode !== 'live'))
+    .flatMap(({ group }) => cluster.groups.get(group) ?? []);
+  return distinct(groups)
+    .filter((group) => ownerOf(run.state, group) !== host && run.mayMove(group, host))
+    .map((group) => ({ action: 'move_member', group, to: host }));
+}
+
 /** A witness can vote much later than its server is back. The run waits for that, so the administrator has to wait too. */
-export function withWitnessWaits(
-  { profile }: Cluster,
+export function withWitnessSteps(
+  cluster: Cluster,
+  run: StepwiseRun,
   steps: GuestSteps,
-  { failsBack, resumed_ms }: HostUpdate,
-  events: readonly TraceEvent[],
+  update: HostUpdate,
 ): GuestSteps {
-  const precedesFailback = ({ time_ms }: TraceEvent): boolean => profile.drains && failsBack && time_ms < resumed_ms;
+  const { from_ms, resumed_ms, noFailback, moves } = update;
+  const events = eventsSince(run, from_ms);
+  const failbackInterrupts = cluster.profile.drains && !noFailback && moves.some(({ mode }) => mode !== 'live');
+  const precedesFailback = ({ time_ms }: TraceEvent): boolean => failbackInterrupts && time_ms < resumed_ms;
+  const movesBack = noFailback === 'guest_witness' && !risksGuestQuorum(cluster, update, events);
   return {
     ...steps,
     beforeFailback: waitsForGuestWitnesses(events.filter(precedesFailback)),
-    after: [...waitsForGuestWitnesses(events.filter((event) => !precedesFailback(event))), ...steps.after],
+    after: [
+      ...waitsForGuestWitnesses(events.filter((event) => !precedesFailback(event))),
+      ...(movesBack ? movesBackOfMembers(cluster, run, update) : []),
+      ...steps.after,
+    ],
   };
 }
 

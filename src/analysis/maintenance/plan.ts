@@ -25,7 +25,7 @@ import {
   interruptsMachine,
   performGuestSteps,
   prepareGuests,
-  withWitnessWaits,
+  withWitnessSteps,
   type ClusterOfGuests,
   type GuestSteps,
 } from './guest-steps';
@@ -350,7 +350,7 @@ function* updateHosts(
     running = continued;
     const departure = { ...drained, from_ms, moves: [...movesAhead, ...drained.moves] };
     const update = bringHostBack(cluster, running, host, departure, update_ms);
-    const guestSteps = withWitnessWaits(cluster, prepared, update, running.events.slice(firstEvent));
+    const guestSteps = withWitnessSteps(cluster, running, prepared, update);
     updates.push(withGuestsBack(running, { ...update, shortage, guestSteps }));
   }
   const run = running.finish();

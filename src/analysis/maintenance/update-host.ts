@@ -78,8 +78,8 @@ export interface HostUpdate {
   readonly memoryMoves: readonly MemoryMove[];
   /** The moves that undo them when the host is back. */
   readonly movesBack: readonly MemoryMove[];
-  /** Whether it is resumed with failback. It is not if its storage has an outdated copy of a disk. */
-  readonly failsBack: boolean;
+  /** Why it is resumed without failback: its storage has an outdated copy of a disk, or the witness of a guest cluster does not vote yet. */
+  readonly noFailback: 'outdated_copy' | 'guest_witness' | undefined;
 }
 
 /** Actions are at whole seconds, as a scenario has them. */
@@ -284,7 +284,7 @@ export type DrainedHost = Omit<
   | 'rolesAtShutdown'
   | 'off'
   | 'movesBack'
-  | 'failsBack'
+  | 'noFailback'
 >;
 
 /** Drains a host and shuts it down. */
@@ -368,7 +368,7 @@ function waitForStopped(run: StepwiseRun, events: readonly TraceEvent[]): void {
 }
 
 /** Checks whether a failback would interrupt a member of a guest cluster whose witness does not vote. */
-function risksGuestQuorum(cluster: Cluster, { moves }: DrainedHost, events: readonly TraceEvent[]): boolean {
+export function risksGuestQuorum(cluster: Cluster, { moves }: DrainedHost, events: readonly TraceEvent[]): boolean {
   const interrupted = new Set(moves.filter(({ mode }) => mode !== 'live').map(({ machine }) => machine));
   const ofWitnesses = events.filter(
     ({ subject, to }) => subject.kind === 'witness' && (to === 'failed' || to === 'online'),
@@ -378,6 +378,38 @@ function risksGuestQuorum(cluster: Cluster, { moves }: DrainedHost, events: read
       membersOf(cluster, guest).some(({ name }) => interrupted.has(name)) &&
       ofWitnesses.findLast(({ subject }) => subject.cluster === guest.name)?.to === 'failed',
   );
+}
+
+export function eventsSince({ events }: StepwiseRun, from_ms: number): readonly TraceEvent[] {
+  return events.slice(events.findLastIndex(({ time_ms }) => time_ms < from_ms) + 1);
+}
+
+/** A host stays paused until its failback is safe for guest clusters. If a role is off and may need it, it is resumed without failback instead. */
+function startAndResume(
+  cluster: Cluster,
+  run: StepwiseRun,
+  host: ClusterNode,
+  update: DrainedHost & Pick<HostUpdate, 'started_ms' | 'booted_ms'>,
+): Pick<HostUpdate, 'resumed_ms' | 'noFailback'> {
+  const { from_ms, started_ms, booted_ms } = update;
+  const name = writeName(host.name);
+  const start = actionAt(started_ms, `start node ${name}`);
+  const resumeAtOnce = (noFailback?: HostUpdate['noFailback']): Pick<HostUpdate, 'resumed_ms' | 'noFailback'> => {
+    const resume = actionAt(booted_ms, `resume node ${name}${noFailback ? '' : ' failback'}`);
+    run.perform(cluster.profile.drains ? [start, resume] : [start]);
+    return { resumed_ms: booted_ms, noFailback };
+  };
+  const isSafe = (): boolean => !risksGuestQuorum(cluster, update, eventsSince(run, from_ms));
+  if (hasOutdatedCopy(cluster, run.state, host)) return resumeAtOnce('outdated_copy');
+  if (!cluster.profile.drains || isSafe()) return resumeAtOnce();
+  const ofHosts = eventsSince(run, from_ms).filter(({ subject }) => subject.cluster === undefined);
+  if (!areOnline(run.state, groupsStoppedBy(ofHosts))) return resumeAtOnce('guest_witness');
+
+  run.perform([start]);
+  run.wait(isSafe);
+  const resumed_ms = Math.max(booted_ms, nextActionTime(run));
+  run.perform([actionAt(resumed_ms, `resume node ${name} failback`)]);
+  return { resumed_ms, noFailback: undefined };
 }
 
 /** Starts a host after its updates, and waits until its groups are back and its data is up to date. */
@@ -390,8 +422,7 @@ export function bringHostBack(
 ): HostUpdate {
   const { from_ms, drained_ms, stuck, stuckRoles, stoppedFirst, movedFirst, memoryMoves } = departure;
   const { state } = run;
-  const eventsOfStep = (): readonly TraceEvent[] =>
-    run.events.slice(run.events.findLastIndex(({ time_ms }) => time_ms < from_ms) + 1);
+  const eventsOfStep = (): readonly TraceEvent[] => eventsSince(run, from_ms);
   const boot_ms = roundUp(host.values.boot_time);
   // A host is off for a minimum time, however short the updates are.
   const booted_ms = drained_ms + Math.max(roundUp(update_ms), boot_ms + 2 * second_ms);
@@ -409,26 +440,7 @@ export function bringHostBack(
     ...stuckRoles.filter((name) => !rolesAtShutdown.some(({ group }) => group === name)),
   ];
 
-  const name = writeName(host.name);
-  const failsBack = !hasOutdatedCopy(cluster, state, host);
-  const { drains } = cluster.profile;
-  // A role that is off may need the host, so the host does not stay paused then.
-  const waitsForWitness =
-    drains &&
-    failsBack &&
-    risksGuestQuorum(cluster, departure, eventsOfStep()) &&
-    areOnline(state, groupsStoppedBy(eventsOfStep()));
-  const start = actionAt(started_ms, `start node ${name}`);
-  const resume = `resume node ${name}${failsBack ? ' failback' : ''}`;
-  let resumed_ms = booted_ms;
-  if (waitsForWitness) {
-    run.perform([start]);
-    run.wait();
-    resumed_ms = Math.max(booted_ms, nextActionTime(run));
-    run.perform([actionAt(resumed_ms, resume)]);
-  } else {
-    run.perform(drains ? [start, actionAt(resumed_ms, resume)] : [start]);
-  }
+  const { resumed_ms, noFailback } = startAndResume(cluster, run, host, { ...departure, started_ms, booted_ms });
   run.wait();
   const returning = movedFirst.flatMap(({ group }) => cluster.groups.get(group.toLowerCase()) ?? []);
   moveOneByOne(run, returning, host);
@@ -457,5 +469,5 @@ export function bringHostBack(
     starting.includes(move) ? { ...move, ms: firstOutage(events, move.machine) } : move,
   );
   const times = { started_ms, booted_ms, resumed_ms, returned_ms, to_ms };
-  return { ...departure, ...times, atShutdown, rolesAtShutdown, off, preempted, failsBack, movesBack };
+  return { ...departure, ...times, atShutdown, rolesAtShutdown, off, preempted, noFailback, movesBack };
 }

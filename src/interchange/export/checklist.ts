@@ -78,7 +78,7 @@ function takeDownCommands(cluster: Cluster, plan: Maintenance, step: Maintenance
   const { host, stoppedFirst, movedFirst } = step;
   const name = literal(host);
   const staying = formatStaying(cluster, step);
-  const accept = `A drain cannot move these, and they stop when ${host} shuts down: ${staying}. If the drain fails on a role, take it offline first.`;
+  const accept = `A drain cannot move these, and they stop when ${host} shuts down: ${staying}. If the drain fails on a role, wait until the other roles serve again. Then take that role offline, and drain again.`;
   const drain = [
     `Suspend-ClusterNode -Name ${name} -Drain -Wait | Out-Host`,
     `if ((Get-Node ${name}).DrainStatus -ne 'Completed') { throw ${literal(`The drain of ${host} is not completed. Do not restart it.`)} }`,
@@ -103,16 +103,21 @@ function takeDownCommands(cluster: Cluster, plan: Maintenance, step: Maintenance
   ];
 }
 
+const noFailbackReasons = {
+  outdated_copy: 'the replicas of disks have to catch up first',
+  guest_witness: 'the witness of a guest cluster has to vote first',
+};
+
 function bringBackCommands(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): readonly string[] {
-  const { host, stoppedFirst, movedFirst, failsBack } = step;
+  const { host, stoppedFirst, movedFirst, noFailback } = step;
   const name = literal(host);
   const staying = formatStaying(cluster, step);
   const resume = [
     `Wait-Node ${name} 'Paused', 'Up'`,
     ...storageMode(cluster, host, 'Disable'),
     ...confirmations(guestInstructions(cluster, step.guestSteps.beforeFailback), 'done'),
-    ...(failsBack ? [] : ['# The roles stay where they are, because the replicas of disks have to catch up first.']),
-    `if ((Get-Node ${name}).State -eq 'Paused') { Resume-ClusterNode -Name ${name} -Failback ${failsBack ? 'Immediate' : 'NoFailback'} | Out-Host }`,
+    ...(noFailback ? [`# The roles stay where they are, because ${noFailbackReasons[noFailback]}.`] : []),
+    `if ((Get-Node ${name}).State -eq 'Paused') { Resume-ClusterNode -Name ${name} -Failback ${noFailback ? 'NoFailback' : 'Immediate'} | Out-Host }`,
   ];
   return [
     ...(cluster.profile.drains ? resume : [`Start-ClusterNode -Name ${name} | Out-Host`]),

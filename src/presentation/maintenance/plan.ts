@@ -67,7 +67,7 @@ function span(start: string, from_ms: number, to_ms: number): string {
 
 /** Says which roles return to a node that is back. */
 function returningRoles({ profile }: Cluster, step: MaintenanceStep): string {
-  if (!(profile.drains && step.failsBack) && step.movedFirst.length === 0)
+  if ((!profile.drains || step.noFailback) && step.movedFirst.length === 0)
     return 'to the cluster; the roles stay where they are';
   const others = [step.stuck, step.stuckRoles, step.stoppedFirst, step.preempted].flat();
   return others.length === 0 ? 'the same roles' : 'what was drained or is off';
@@ -84,7 +84,7 @@ function riskOf(
 }
 
 function stepView(cluster: Cluster, plan: Maintenance, start: string, step: MaintenanceStep): MaintenanceStepView {
-  const { host, from_ms, drained_ms, booted_ms, resumed_ms, returned_ms, to_ms } = step;
+  const { host, from_ms, drained_ms, booted_ms, returned_ms, to_ms } = step;
   const roleMoves = [...step.roleMoves, ...step.rolesAtShutdown];
   const moves = [...step.moves, ...step.atShutdown];
   const load = [
@@ -95,7 +95,7 @@ function stepView(cluster: Cluster, plan: Maintenance, start: string, step: Main
     host,
     from_ms,
     drained_ms,
-    resumed_ms,
+    booted_ms,
     returned_ms,
     to_ms,
     stopFirst: namesOf(step.stoppedFirst.map(({ name }) => name)),

@@ -112,6 +112,7 @@ export function stepLines({ breakdowns }: Maintenance, step: MaintenanceStep): r
     memoryMoves.length > 0 && `Before ${host}, move live: ${describeMoves(memoryMoves)}.`,
     guestSteps.beforeFailback.length > 0 &&
       `Before you resume ${host}, ${describeGuestSteps(guestSteps.beforeFailback)}.`,
+    step.noFailback === 'guest_witness' && `Resume ${host} without failback.`,
     movesBack.length > 0 && `After ${host}, move back live: ${describeMoves(movesBack)}.`,
     guestSteps.after.length > 0 && `After ${host}, ${describeGuestSteps(guestSteps.after)}.`,
     ...breakdowns.filter((one) => one.host === host).map(({ text }) => `${host}: ${text}.`),

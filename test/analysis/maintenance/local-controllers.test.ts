@@ -73,9 +73,35 @@ it('the checklist waits for a guest witness before the failback interrupts a mem
   expect(checklist).toMatch(/guest cluster G is online.*\s+.*Resume-ClusterNode -Name 'A'/);
 });
 
-it('says that a guest cluster loses quorum if the failback cannot wait for its witness', () => {
-  const pinned = 'group P { owner = A  virtual_machine P { possible_owners = [A] } }';
-  const cluster = clusterOf(`${withGuests('DC1', 'priority = low')}\n${pinned}`);
+const pinned = 'group P { owner = A  virtual_machine P { possible_owners = [A] } }';
+
+it.each([
+  ['nothing else', '', 797, []],
+  ['a role that needs the node', pinned, 0, ['wait_for_witness', 'move_member']],
+  [
+    'a storage repair',
+    'storage Pool { kind = storage_spaces_direct  repair_time = 2h }  disk V { storage = Pool  shared_volume = true }',
+    797,
+    [],
+  ],
+  [
+    'a role of another guest cluster that is off',
+    `virtual_machine T1 { host = A }  group T2 { owner = B  virtual_machine T2 }
+    guest_cluster H { members = [T1, T2]  group Q { generic_service Z { possible_owners = [T1] } } }`,
+    797,
+    [],
+  ],
+])('a member returns after its witness, beside %s', (_, more, paused_s, after) => {
+  const { plan } = maintenanceOf(clusterOf(`${withGuests('DC1', 'priority = low').replace('2022', '2019')}\n${more}`));
+  const step = plan.steps.find(({ host }) => host === 'A');
+  expect(step && (step.resumed_ms - step.booted_ms) / 1000).toBe(paused_s);
+  expect(step?.guestSteps.after.map(({ action }) => action)).toEqual(after);
+  expect(plan.interrupted.filter(({ service }) => service.name === 'G')).toMatchObject([{ why: 'moved', ms: 8000 }]);
+});
+
+it('says that a guest cluster loses quorum if a member moves together with its witness', () => {
+  const server = 'group FS { owner = A  priority = low  virtual_machine FS }';
+  const cluster = clusterOf([withGuests('FS', 'priority = low'), server, pinned].join('\n'));
   const { plan } = maintenanceOf(cluster);
   expect(describeObstacles(plan)).toContain('G loses quorum');
   expect(groupInterruptions(cluster, plan).at(-1)).toMatchObject({
