@@ -302,3 +302,8 @@ it.each(['markdown', 'html'] as const)('saves the steps with the amount that the
   const report = resultReport(...simulated, [], { format, origin: '' }, recoveryAfter(design, actions));
   expect(report).toMatch(/DR is up to 40\smin\s45\ss behind/);
 });
+
+it('counts a failed drain once, although the shutdown cannot move the role either', () => {
+  const report = reportOf(runOf(crowded, 'at 0s drain node HV-01; at 5m shutdown node HV-01; at 30m start node HV-01'));
+  expect(report.match(/“drain node HV-01” was refused/g)).toHaveLength(1);
+});

@@ -114,8 +114,15 @@ function refusedActions(run: Run): readonly RefusedAction[] {
   const actionOf = (event: TraceEvent): TraceEvent | undefined => {
     const { kind, cause, subject, details } = event;
     if (details?.drain === 'failed') {
-      const isDrain = (one: TraceEvent) => formOf(one) === 'drain node' && one.subject.name === subject.name;
-      return events.slice(0, event.id).findLast(isDrain);
+      // A shutdown drains too. Its failure does not belong to a drain that has already ended.
+      const last = events
+        .slice(0, events.indexOf(event))
+        .filter((earlier) => earlier.subject.name === subject.name)
+        .findLast(
+          (earlier) =>
+            formOf(earlier) === 'drain node' || earlier.code === 'drained' || earlier.code === 'drain_failed',
+        );
+      return last?.kind === 'action' ? last : undefined;
     }
     const action = eventOf(events, cause ?? 0);
     if (action?.kind !== 'action') return undefined;
