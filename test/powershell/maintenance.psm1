@@ -78,9 +78,10 @@ function Suspend-ClusterNode {
     $lab.Drained.State, $lab.Drained.DrainStatus = 'Paused', ($lab.Case.drainStatus ?? 'Completed')
     foreach ($group in $lab.Groups | Where-Object OwnerNode -eq $Name) {
         if ($group.Type -eq 'SQL Server Availability Group') { $lab.Log.Add('PRIMARY DRAINED') }
-        $group.OwnerNode = Find-Other $Name
+        if ($group.Name -in $lab.Case.stuck) { $lab.Drained.DrainStatus = 'Failed' } else { $group.OwnerNode = Find-Other $Name }
         if ($lab.Case.roleFails) { $group.State = 'Failed' }
     }
+    if ($lab.Groups | Where-Object OwnerNode -eq $Name) { throw 'The drain has failed.' }
 }
 function Resume-ClusterNode {
     [CmdletBinding()] param([string] $Name, [ValidateSet('NoFailback', 'Immediate', 'Policy')] [string] $Failback)

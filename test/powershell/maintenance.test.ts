@@ -28,6 +28,8 @@ interface Lab {
   /** A cmdlet that writes an error. */
   readonly fails?: string;
   readonly drainStatus?: string;
+  /** The roles that a drain cannot move. */
+  readonly stuck?: readonly string[];
   /** The state of the witness, or `none`. */
   readonly witness?: string;
   /** The answer by which a node has restarted, if that is not `updated`. */
@@ -45,6 +47,7 @@ node A { memory = 32GB }
 node B { memory = 32GB }
 `;
 const machine = `${plain}group VM { owner = A  virtual_machine VM { memory = 4GB } }\n`;
+const pinned = `${machine}group P { owner = A  virtual_machine P { memory = 4GB  possible_owners = [A] } }\n`;
 const databases = `${plain}group Sales { owner = A  availability_group Sales { replica A  replica B } }\n`;
 const pool = `${plain}storage P { kind = storage_spaces_direct }\ndisk D { storage = P  shared_volume = true }\n`;
 const stretched = `${plain}storage SA { nodes = [A] }\nstorage SB { nodes = [B] }
@@ -93,6 +96,11 @@ const cases: readonly (readonly [name: string, design: string, lab: Lab, log: st
   ['resumes a node only after its restart', machine, { restartsAt: 'check', answers: ['skip'] }, "'skip', 'drain', drain B, 'updated', 'check', resume B Immediate"],
   ['asks if it cannot read the boot time', machine, { fails: 'Get-CimInstance', answers: ['skip', 'drain', 'updated', 'accept'] }, "'skip', 'drain', drain B, 'updated', 'accept', resume B Immediate"],
   ['stops if a drain is not completed', machine, { drainStatus: 'Failed' }, "'drain', drain A", 'The drain of A is not completed'],
+  ['stops if a drain fails against the plan', machine, { stuck: ['VM'] }, "'drain', drain A", 'The drain has failed.'],
+  ['continues if a drain fails as planned', pinned, { stuck: ['P'] }, `'accept', ${updated('A', "'accept', ")}, 'done', ${updated('B')}`],
+  ['asks if that drain leaves another role', pinned, { stuck: ['P', 'VM'], answers: ['accept', 'drain', 'accept', 'check', 'stop'] }, "'accept', 'drain', 'accept', drain A, 'check', 'stop'", notTold],
+  ['stops if that drain does not begin', pinned, { fails: 'Suspend-ClusterNode' }, "'accept', 'drain', 'accept'", 'The drain of A is not completed'],
+  ['stops if that drain has not ended', pinned, { drainStatus: 'InProgress' }, "'accept', 'drain', 'accept', drain A", 'The drain of A is not completed'],
   ['asks before the update if a role has failed', machine, { roleFails: true, answers: ['drain', 'check', 'stop'] }, "'drain', drain A, 'check', 'stop'", notTold],
   ...([
     ['Get-ClusterNode', ''], ['Get-ClusterResource', "'drain'"], ['Get-ClusterGroup', "'drain'"], ['Suspend-ClusterNode', "'drain'"],

@@ -64,6 +64,8 @@ export interface HostUpdate {
   readonly rolesAtShutdown: readonly GroupMove[];
   /** The groups of stuck virtual machines that a node could have taken with more free memory. */
   readonly lackingMemory: readonly Group[];
+  /** The groups on which the drain fails. */
+  readonly leftBehind: readonly Group[];
   /** Why the drain has left services behind. */
   readonly refusals: readonly Loss[];
   /** Stuck virtual machines and roles that are off until the host is back. */
@@ -334,6 +336,7 @@ export function takeHostDown(
     movedFirst: movedFirst.map(moveOf),
     stuck,
     lackingMemory: left.filter((group) => isStuck(group) && isRejectedForMemory(events, group)),
+    leftBehind: left.filter((group) => run.whyLeftBehind(group) !== undefined),
     refusals: left.flatMap((group) => refusalsOf(cluster, run, group)),
     stuckRoles: roles.filter((role) => !movedRoles.includes(role)).map(({ name }) => name),
   };

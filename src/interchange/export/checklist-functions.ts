@@ -68,6 +68,13 @@ function Wait-Role([string[]] $Roles) {
     } while ($down -and (Read-Answer "No longer online: $($down -join ', '). Check again, or accept that?" 'check', 'accept') -eq 'check')
 }
 
+# Continues when only the expected roles run on a node, or when the administrator accepts that others stop with it.
+function Wait-Drained([string] $Node, [string[]] $Expected) {
+    do {
+        $left = @(Get-ClusterGroup | Where-Object { "$($_.OwnerNode)" -eq $Node -and $_.State -ne 'Offline' -and $Expected -notcontains $_.Name } | ForEach-Object { $_.Name })
+    } while ($left -and (Read-Answer "Still on $($Node): $($left -join ', '). Move them and check again, or accept that they stop?" 'check', 'accept') -eq 'check')
+}
+
 function Get-Resource([string] $Type) {
     Get-ClusterResource | Where-Object { $_.ResourceType.Name -eq $Type -or "$($_.ResourceType)" -eq $Type }
 }`;

@@ -27,7 +27,7 @@ function guestInstruction(cluster: Cluster, step: GuestStep): string {
       ? `cluster.exe group "${group.name}" /moveto:"${to}"`
       : `Move-ClusterGroup -Name ${literal(group.name)} -Node ${literal(to)}`;
   const result = step.action === 'move_role' ? 'the role is online' : 'the guest is back in its own cluster';
-  return `Unless ${group.name} is on ${to}, run this there, and wait until ${result}: ${command}`;
+  return `Unless ${group.name} is on ${to}, run this on ${to}, and wait until ${result}: ${command}`;
 }
 
 export function guestInstructions(cluster: Cluster, steps: readonly GuestStep[]): readonly string[] {

@@ -8,7 +8,7 @@ import { availabilityResourcesOf, hasAvailabilityGroup } from '../../model/repli
 import { checklistFunctions } from './checklist-functions';
 import { guestInstructions, instructionsBeforeDrain, rejoinInstructions } from './checklist-guests';
 import { firstCommands } from './powershell/preamble';
-import { commentText, indented, literal, previewComment, scriptText } from './powershell/text';
+import { commentText, indented, literal, literals, previewComment, scriptText } from './powershell/text';
 
 /**
  * The cmdlet that returns the drives of hosts in the releases that need storage maintenance mode. Later ones set it in the drain (Microsoft,
@@ -74,16 +74,25 @@ function confirmations(instructions: readonly string[], answer: string): readonl
   return instructions.map((instruction) => `Read-Answer ${literal(instruction)} '${answer}' | Out-Null`);
 }
 
+/** A drain may only fail where it fails in the plan. Its roles then run until the host shuts down, as they do in the plan. */
+function drainCommands({ host, leftBehind }: MaintenanceStep): readonly string[] {
+  const name = literal(host);
+  const suspend = `Suspend-ClusterNode -Name ${name} -Drain -Wait | Out-Host`;
+  const stop = `{ throw ${literal(`The drain of ${host} is not completed. Do not restart it.`)} }`;
+  const expected = leftBehind.filter((group) => !hasAvailabilityGroup(group)).map((group) => group.name);
+  if (expected.length === 0) return [suspend, `if ((Get-Node ${name}).DrainStatus -ne 'Completed') ${stop}`];
+  return [
+    `try { ${suspend} } catch { Write-Warning "$_" }`,
+    `if ((Get-Node ${name}).State -ne 'Paused' -or (Get-Node ${name}).DrainStatus -notin 'Completed', 'Failed') ${stop}`,
+    `Wait-Drained ${name} ${literals(expected)}`,
+  ];
+}
+
 function takeDownCommands(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): readonly string[] {
   const { host, stoppedFirst, movedFirst } = step;
   const name = literal(host);
   const staying = formatStaying(cluster, step);
-  const accept = `A drain cannot move these, and they stop when ${host} shuts down: ${staying}. If the drain fails on a role, wait until the other roles serve again. Then take that role offline, and drain again.`;
-  const drain = [
-    `Suspend-ClusterNode -Name ${name} -Drain -Wait | Out-Host`,
-    `if ((Get-Node ${name}).DrainStatus -ne 'Completed') { throw ${literal(`The drain of ${host} is not completed. Do not restart it.`)} }`,
-    'Wait-Role $roles',
-  ];
+  const accept = `A drain cannot move these, and they stop when ${host} shuts down: ${staying}.`;
   return [
     ...(staying ? [`Read-Answer ${literal(accept)} 'accept' | Out-Null`] : []),
     `Wait-Failover ${name}${failoverTargets(cluster, step)}`,
@@ -97,7 +106,9 @@ function takeDownCommands(cluster: Cluster, plan: Maintenance, step: Maintenance
       : []),
     ...step.memoryMoves.map(memoryMoveCommand),
     ...movedFirst.map(({ group, to }) => moveCommand(group, to)),
-    ...(cluster.profile.drains ? drain : [`Stop-ClusterNode -Name ${name} | Out-Host`]),
+    ...(cluster.profile.drains
+      ? [...drainCommands(step), 'Wait-Role $roles']
+      : [`Stop-ClusterNode -Name ${name} | Out-Host`]),
     ...storageMode(cluster, host, 'Enable'),
     `Wait-Update ${name}`,
   ];
@@ -194,7 +205,7 @@ export function maintenanceChecklist(cluster: Cluster, plan: Maintenance, obstac
   ];
   return scriptText([
     `# Maintenance of ${commentText(cluster.name)}. Run or paste all of this in Windows PowerShell 5.1, as administrator on a node of the cluster.`,
-    '# It asks before each drain and waits for each update. It stops at the first error, and if nobody answers.',
+    '# It asks before each drain and waits for each update. It stops at the first unexpected error, and if nobody answers.',
     previewComment,
     ...(obstacles.length > 0 ? [`# WARNING: ${outageHeadline(plan)}.`] : []),
     ...obstacles.map((obstacle) => `# ${commentText(obstacle)}.`),
