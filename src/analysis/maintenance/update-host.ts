@@ -74,6 +74,8 @@ export interface HostUpdate {
   readonly preempted: readonly Group[];
   /** Groups that are stopped before the drain, because others can move live only then. */
   readonly stoppedFirst: readonly Group[];
+  /** Those of them that start again on another node. */
+  readonly startedElsewhere: readonly GroupMove[];
   /** Groups that are moved live one by one, and back later, on releases that cannot drain a node. */
   readonly movedFirst: readonly GroupMove[];
   /** Live moves before the drain, which would not find memory for all groups. */
@@ -286,6 +288,7 @@ export type DrainedHost = Omit<
   | 'rolesAtShutdown'
   | 'off'
   | 'movesBack'
+  | 'startedElsewhere'
   | 'noFailback'
 >;
 
@@ -415,6 +418,17 @@ function startAndResume(
   return { resumed_ms, noFailback: undefined };
 }
 
+/** Starts groups, and waits. Returns those that have had to move for that. */
+function startGroups(run: StepwiseRun, groups: readonly Group[]): readonly GroupMove[] {
+  const owners = groups.map((group) => ownerOf(run.state, group));
+  const actions = groups.map(({ name }) => `online group ${writeName(name)}`);
+  if (actions.length > 0) perform(run, actions);
+  run.wait();
+  return groups
+    .map((group) => ({ group: group.name, to: ownerOf(run.state, group) }))
+    .filter(({ to }, index) => to !== '' && to !== owners[index]);
+}
+
 /** Starts a host after its updates, and waits until its groups are back and its data is up to date. */
 export function bringHostBack(
   cluster: Cluster,
@@ -452,13 +466,7 @@ export function bringHostBack(
     run,
     memoryMoves.map(({ group, from, to }) => ({ group, from: to, to: from })).reverse(),
   );
-  if (stoppedFirst.length > 0) {
-    perform(
-      run,
-      stoppedFirst.map((group) => `online group ${writeName(group.name)}`),
-    );
-  }
-  run.wait();
+  const startedElsewhere = startGroups(run, stoppedFirst);
   run.waitForClients();
   waitForStopped(run, eventsOfStep());
 
@@ -472,5 +480,15 @@ export function bringHostBack(
     starting.includes(move) ? { ...move, ms: firstOutage(events, move.machine) } : move,
   );
   const times = { started_ms, booted_ms, resumed_ms, returned_ms, to_ms };
-  return { ...departure, ...times, atShutdown, rolesAtShutdown, off, preempted, noFailback, movesBack };
+  return {
+    ...departure,
+    ...times,
+    atShutdown,
+    rolesAtShutdown,
+    off,
+    preempted,
+    noFailback,
+    movesBack,
+    startedElsewhere,
+  };
 }

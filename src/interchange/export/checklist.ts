@@ -42,9 +42,17 @@ function moveCommand(group: string, to: string): string {
 }
 
 /** The group may be there already, if the checklist is started again or the load balancer has moved it. */
+function unlessOnNode(group: string, node: string, command: string): string {
+  const owner = `(Get-ClusterGroup | Where-Object Name -eq ${literal(group)}).OwnerNode`;
+  return `if ([string] ${owner} -ne ${literal(node)}) { ${command} }`;
+}
+
 function memoryMoveCommand({ group, to }: MemoryMove): string {
-  const owner = `(Get-ClusterGroup | Where-Object Name -eq ${literal(group.name)}).OwnerNode`;
-  return `if ([string] ${owner} -ne ${literal(to.name)}) { ${moveCommand(group.name, to.name)} }`;
+  return unlessOnNode(group.name, to.name, moveCommand(group.name, to.name));
+}
+
+function offlineMoveCommand(group: string, to: string): string {
+  return unlessOnNode(group, to, `Move-ClusterGroup -Name ${literal(group)} -Node ${literal(to)} | Out-Host`);
 }
 
 /** The planned new primaries by availability group, as an argument. */
@@ -134,6 +142,7 @@ function bringBackCommands(cluster: Cluster, plan: Maintenance, step: Maintenanc
     ...(cluster.profile.drains ? resume : [`Start-ClusterNode -Name ${name} | Out-Host`]),
     `Wait-Node ${name} 'Up'`,
     ...movedFirst.map(({ group }) => moveCommand(group, host)),
+    ...step.startedElsewhere.map(({ group, to }) => offlineMoveCommand(group, to)),
     ...stoppedFirst.map((group) => `Start-ClusterGroup -Name ${literal(group.name)} | Out-Host`),
     'Wait-Role $roles',
     ...step.movesBack.map(memoryMoveCommand),
@@ -189,7 +198,7 @@ function openingCommands(cluster: Cluster, plan: Maintenance, obstacles: readonl
 }
 
 const stopped =
-  'The checklist has stopped, and a node may still be drained. Remove the cause and start it again: skip the nodes that are done, and resume that node.';
+  'The checklist has stopped, and a node may still be drained. Remove the cause and start it again: skip the nodes that are done, and only resume a drained node after its updates.';
 
 /**
  * Writes a maintenance plan as the text of a script file. `obstacles`: why the plan is not possible, and what to do.

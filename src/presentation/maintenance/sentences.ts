@@ -445,7 +445,8 @@ export function describeDisplaced({ displaced, isBalanced, steps }: Maintenance)
     : '';
   // A role that could not be drained, or was preempted, does not return with the failback.
   const isOnlyBalanced =
-    isBalanced && steps.every(({ atShutdown, preempted }) => atShutdown.length + preempted.length === 0);
+    isBalanced &&
+    steps.every(({ noFailback, atShutdown, preempted }) => !noFailback && atShutdown.length + preempted.length === 0);
   return `Afterwards ${formatList(all)}: ${isOnlyBalanced ? 'the load balancer moves virtual machines too' : untested}.${warning}`;
 }
 

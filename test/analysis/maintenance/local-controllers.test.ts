@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest';
 import { maintenanceChecklist } from '../../../src/interchange/export/checklist';
 import { describeWarnings } from '../../../src/presentation/maintenance/advice';
-import { describeObstacles, groupInterruptions } from '../../../src/presentation/maintenance/sentences';
+import {
+  describeDisplaced,
+  describeObstacles,
+  groupInterruptions,
+} from '../../../src/presentation/maintenance/sentences';
 import { clusterOf } from '../../support/design';
 import { maintenanceOf } from '../../support/questions';
 
@@ -114,4 +118,20 @@ it('says that a guest cluster loses quorum if a member moves together with its w
 it('says that only some nodes do not work for a controller without a host', () => {
   const { questions } = maintenanceOf(clusterOf(withGuests('FILES', 'priority = low').replace('{ host = D }', '')));
   expect(JSON.stringify(questions)).toContain('On at least one of them');
+});
+
+it('starts a stopped role where there is memory, if no failback frees its own node', () => {
+  const cluster = clusterOf(`cluster C { version = "2022"  quorum { witness = "//NAS/W" } }
+    defaults { node { memory = 64GB  memory_reserve = 4GB }  virtual_machine { memory = 8GB } }
+    node A  node B
+    group FS { owner = A  virtual_machine FS { memory = 40GB } }
+    group ERP { owner = B  priority = high  virtual_machine ERP { memory = 30GB } }
+    group S1 { owner = A  priority = low  virtual_machine S1 }
+    group S2 { owner = B  priority = low  virtual_machine S2 }
+    guest_cluster G { members = [S1, S2]  quorum { witness = "\\\\FS\\G" }  group R { generic_service Orders } }`);
+  const { plan } = maintenanceOf(cluster);
+  expect(maintenanceChecklist(cluster, plan, [])).toMatch(
+    /Move-ClusterGroup -Name 'FS' -Node 'B'.*\s+Start-ClusterGroup -Name 'FS'/,
+  );
+  expect(describeDisplaced(plan)).toMatch(/FS is on B.* was not simulated/);
 });
