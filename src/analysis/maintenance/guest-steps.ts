@@ -73,7 +73,8 @@ export function withWitnessSteps(
   const events = eventsSince(run, from_ms);
   const failbackInterrupts = cluster.profile.drains && !noFailback && moves.some(({ mode }) => mode !== 'live');
   const precedesFailback = ({ time_ms }: TraceEvent): boolean => failbackInterrupts && time_ms < resumed_ms;
-  const movesBack = noFailback === 'guest_witness' && !risksGuestQuorum(cluster, update, events);
+  const movesBack =
+    noFailback === 'guest_witness' && !risksGuestQuorum(cluster, cluster.guestClusters.all, update, events);
   return {
     ...steps,
     beforeFailback: waitsForGuestWitnesses(events.filter(precedesFailback)),

@@ -330,6 +330,7 @@ function* updateHosts(
   const start = stateAtStart(simulator.atRest.run);
   const { hosts, orderedBy } = hostsInOrder(cluster, order, start);
   const total = 2 * hosts.length;
+  const guestClusters = guests.filter((guest) => guest.kind !== 'nlb_cluster');
 
   const updates: PlannedUpdate[] = [];
   const refusedDrains: RefusedDrain[] = [];
@@ -349,7 +350,7 @@ function* updateHosts(
     const { run: continued, drained, shortage } = takeDownGently(cluster, running, host, moveFirst);
     running = continued;
     const departure = { ...drained, from_ms, moves: [...movesAhead, ...drained.moves] };
-    const update = bringHostBack(cluster, running, host, departure, update_ms);
+    const update = bringHostBack(cluster, running, host, departure, update_ms, guestClusters);
     const guestSteps = withWitnessSteps(cluster, running, prepared, update);
     updates.push(withGuestsBack(running, { ...update, shortage, guestSteps }));
   }

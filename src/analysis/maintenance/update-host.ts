@@ -2,7 +2,7 @@
 import { parseAction } from '../../language/parser/parse';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
-import { isOtherRole, type ClusterNode, type Group } from '../../model/elements';
+import { isOtherRole, type ClusterNode, type Group, type GuestCluster } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import { machinesOf } from '../../model/owners';
 import { hasAvailabilityGroup, storagesOf } from '../../model/replicas';
@@ -374,12 +374,17 @@ function waitForStopped(run: StepwiseRun, events: readonly TraceEvent[]): void {
 }
 
 /** Checks whether a failback would interrupt a member of a guest cluster whose witness does not vote. */
-export function risksGuestQuorum(cluster: Cluster, { moves }: DrainedHost, events: readonly TraceEvent[]): boolean {
+export function risksGuestQuorum(
+  cluster: Cluster,
+  guests: readonly GuestCluster[],
+  { moves }: DrainedHost,
+  events: readonly TraceEvent[],
+): boolean {
   const interrupted = new Set(moves.filter(({ mode }) => mode !== 'live').map(({ machine }) => machine));
   const ofWitnesses = events.filter(
     ({ subject, to }) => subject.kind === 'witness' && (to === 'failed' || to === 'online'),
   );
-  return cluster.guestClusters.all.some(
+  return guests.some(
     (guest) =>
       membersOf(cluster, guest).some(({ name }) => interrupted.has(name)) &&
       ofWitnesses.findLast(({ subject }) => subject.cluster === guest.name)?.to === 'failed',
@@ -396,6 +401,7 @@ function startAndResume(
   run: StepwiseRun,
   host: ClusterNode,
   update: DrainedHost & Pick<HostUpdate, 'started_ms' | 'booted_ms'>,
+  guests: readonly GuestCluster[],
 ): Pick<HostUpdate, 'resumed_ms' | 'noFailback'> {
   const { from_ms, started_ms, booted_ms } = update;
   const name = writeName(host.name);
@@ -405,7 +411,7 @@ function startAndResume(
     run.perform(cluster.profile.drains ? [start, resume] : [start]);
     return { resumed_ms: booted_ms, noFailback };
   };
-  const isSafe = (): boolean => !risksGuestQuorum(cluster, update, eventsSince(run, from_ms));
+  const isSafe = (): boolean => !risksGuestQuorum(cluster, guests, update, eventsSince(run, from_ms));
   if (hasOutdatedCopy(cluster, run.state, host)) return resumeAtOnce('outdated_copy');
   if (!cluster.profile.drains || isSafe()) return resumeAtOnce();
   const ofHosts = eventsSince(run, from_ms).filter(({ subject }) => subject.cluster === undefined);
@@ -429,13 +435,17 @@ function startGroups(run: StepwiseRun, groups: readonly Group[]): readonly Group
     .filter(({ to }, index) => to !== '' && to !== owners[index]);
 }
 
-/** Starts a host after its updates, and waits until its groups are back and its data is up to date. */
+/**
+ * Starts a host after its updates, and waits until its groups are back and its data is up to date.
+ * `guests`: the guest clusters for whose witness the failback waits.
+ */
 export function bringHostBack(
   cluster: Cluster,
   run: StepwiseRun,
   host: ClusterNode,
   departure: DrainedHost,
   update_ms: number,
+  guests: readonly GuestCluster[],
 ): HostUpdate {
   const { from_ms, drained_ms, stuck, stuckRoles, stoppedFirst, movedFirst, memoryMoves } = departure;
   const { state } = run;
@@ -457,7 +467,8 @@ export function bringHostBack(
     ...stuckRoles.filter((name) => !rolesAtShutdown.some(({ group }) => group === name)),
   ];
 
-  const { resumed_ms, noFailback } = startAndResume(cluster, run, host, { ...departure, started_ms, booted_ms });
+  const update = { ...departure, started_ms, booted_ms };
+  const { resumed_ms, noFailback } = startAndResume(cluster, run, host, update, guests);
   run.wait();
   const returning = movedFirst.flatMap(({ group }) => cluster.groups.get(group.toLowerCase()) ?? []);
   moveOneByOne(run, returning, host);

@@ -6,6 +6,7 @@ import {
   describeObstacles,
   groupInterruptions,
 } from '../../../src/presentation/maintenance/sentences';
+import { stepLines } from '../../../src/presentation/maintenance/text';
 import { clusterOf } from '../../support/design';
 import { maintenanceOf } from '../../support/questions';
 
@@ -101,6 +102,38 @@ it.each([
   expect(step && (step.resumed_ms - step.booted_ms) / 1000).toBe(paused_s);
   expect(step?.guestSteps.after.map(({ action }) => action)).toEqual(after);
   expect(plan.interrupted.filter(({ service }) => service.name === 'G')).toMatchObject([{ why: 'moved', ms: 8000 }]);
+});
+
+it('does not delay a failback that frees the memory for a stopped role', () => {
+  const cluster = clusterOf(String.raw`cluster C { version = "2019"  quorum { witness = "//NAS/W" } }
+    defaults { node { memory = 64GB  memory_reserve = 4GB }  virtual_machine { memory = 4GB } }
+    node A  node B
+    virtual_machine FS { host = A }
+    group ERP { owner = A  priority = high  virtual_machine ERP { memory = 32GB } }
+    group X { owner = B  virtual_machine X { memory = 32GB  possible_owners = [B] } }
+    group S1 { owner = A  priority = low  virtual_machine S1 }
+    group S2 { owner = B  priority = low  virtual_machine S2 }
+    guest_cluster G { members = [S1, S2]  quorum { witness = "\\FS\G" }  group R { generic_service Orders } }`);
+  const { plan } = maintenanceOf(cluster);
+  expect(plan.steps.find(({ host }) => host === 'A')).toMatchObject({
+    stoppedFirst: [{ name: 'X' }],
+    noFailback: undefined,
+  });
+  expect(plan.interrupted.filter(({ staysDown }) => staysDown)).toEqual([]);
+});
+
+it.each([
+  [
+    '',
+    'Before you resume A, wait until the witness of G is online.',
+    "Resume-ClusterNode -Name 'A' -Failback Immediate",
+  ],
+  [pinned, 'Resume A without failback.', "Resume-ClusterNode -Name 'A' -Failback NoFailback"],
+])('the plan and the checklist say how to resume a node beside %j', (more, line, command) => {
+  const cluster = clusterOf(`${withGuests('DC1', 'priority = low')}\n${more}`);
+  const { plan } = maintenanceOf(cluster);
+  expect(plan.steps.flatMap((step) => stepLines(plan, step))).toContain(line);
+  expect(maintenanceChecklist(cluster, plan, [])).toContain(command);
 });
 
 it('says that a guest cluster loses quorum if a member moves together with its witness', () => {
