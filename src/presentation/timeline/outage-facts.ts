@@ -1,6 +1,7 @@
 /** The facts about the services and applications that stop or come back. */
 
 import type { Cluster } from '../../model/cluster';
+import type { Application } from '../../model/elements';
 import { isOfApplication } from '../../run/outages';
 import { firstStepOfOutage, outageAt } from '../../run/status/outage-steps';
 import type { ShownState } from '../../run/status/states';
@@ -99,6 +100,10 @@ function applicationFacts(cluster: Cluster, run: Run, events: readonly TraceEven
   const { beginning, ending } = outageEdges(run);
   const before = new Set(applicationsDownAt(cluster, run, first.id - 1));
   const after = new Set(applicationsDownAt(cluster, run, last.id));
+  // An application that the design has turned off does not count as down, but its start is a fact.
+  const isBack = (subject: Application): boolean =>
+    (before.has(subject) || (outageAt({ run, step: first.id - 1 }, subject)?.ended ?? Infinity) <= last.id) &&
+    !after.has(subject);
   const loss = factOf('down', events.findLast(({ id }) => beginning.has(id)) ?? last);
   const step = (events.findLast(({ id }) => ending.has(id)) ?? last).id;
   const returnOf = (subject: Subject): Fact => {
@@ -107,7 +112,7 @@ function applicationFacts(cluster: Cluster, run: Run, events: readonly TraceEven
   };
   return [
     ...[...after].filter((subject) => !before.has(subject)).map((subject) => ({ ...loss, subject })),
-    ...[...before].filter((subject) => !after.has(subject)).map(returnOf),
+    ...cluster.applications.all.filter(isBack).map(returnOf),
   ];
 }
 

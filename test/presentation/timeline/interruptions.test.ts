@@ -42,6 +42,10 @@ ${machine('Till', 'owner = N1  priority = low', '20GB')}
 ${machine('Mail', 'owner = N2', '10GB')}
 ${machine('Lab', 'owner = N2  priority = low', '30GB')}`;
 
+const turnedOff = `${hosts}
+${machine('Till', 'state = offline')}
+application Shop { needs = Till }`;
+
 const [nodeFails, storageFails] = ['0s fail node N1', '0s fail storage SAN'];
 
 describe('a phase', () => {
@@ -56,6 +60,12 @@ describe('a phase', () => {
     const phase = describePhases(cluster, runOf(cluster, [action])).find((one) => one.label === label);
     expect(phase?.sentence).toContain(sentence);
     expect(phase?.when).toBe(when);
+  });
+
+  it('says when an application that was turned off serves', () => {
+    const cluster = clusterOf(turnedOff);
+    const phases = describePhases(cluster, runOf(cluster, ['0s start virtual_machine Till', '1h fail node N2']));
+    expect(phases.map(({ headline }) => headline)).toContain('Shop is available again');
   });
 });
 
