@@ -52,7 +52,8 @@ describe('the alternatives of a random design', () => {
         const { cluster } = design;
         const shown: HostsNeeded[] = [];
         const usual = runToEnd(findAlternatives(cluster, { growth }), ({ certain = [] }) => shown.push(...certain));
-        expect(shown.filter((one) => !usual.includes(one)).map(purchaseOf), text).toEqual([]);
+        const withdrawn = shown.filter(({ built }) => !usual.some((answer) => answer.built === built));
+        expect(withdrawn.map(purchaseOf), text).toEqual([]);
         const purchases = usual.flatMap((one) => purchaseOf(one) ?? []);
         for (const one of purchases) {
           const asGood = purchases.filter(
