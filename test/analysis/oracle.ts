@@ -141,16 +141,17 @@ export class Oracle {
     const site = ownSite ?? cluster.racks.get(rack?.key)?.values.site;
     const failures = [`fail node ${node}`, `fail site ${site?.name ?? ''}`, `fail rack ${rack?.name ?? ''}`];
     if (at < 0 || !run.input.actions.some(({ text }) => failures.includes(text))) return false;
-    if (!group) return true;
+    if (end.get('cluster', cluster.name, 'state') !== 'running') return !group;
+    const paths = [...(machine?.vhds.map(({ path }) => path) ?? []), machine?.values.configuration_path];
     const disks = cluster.disks.all.filter(
       ({ key, volumes }) =>
-        cluster.diskResources.get(key)?.group === group.key ||
-        machine?.vhds.some(({ path }) => volumes.some(({ name }) => path.text.startsWith(name))),
+        (group !== undefined && cluster.diskResources.get(key)?.group === group.key) ||
+        paths.some((path) => volumes.some(({ name }) => path?.text.startsWith(name))),
     );
     const isDiskLost = ({ name, values, replica }: (typeof disks)[number]): boolean =>
       end.get(replica ? 'disk' : 'storage', replica ? name : (values.storage?.name ?? ''), 'state') === 'failed' ||
       run.input.actions.some(({ text }) => text === `fail disk ${name}`) ||
       (values.shared_volume && end.get('disk', name, 'state') !== 'online');
-    return end.get('cluster', cluster.name, 'state') === 'running' && !disks.some(isDiskLost);
+    return !disks.some(isDiskLost);
   }
 }
