@@ -38,6 +38,8 @@ export interface MaintenanceStepView {
   /** The live moves that give the drain its memory, and those that undo them; null if there are none. */
   readonly moveFirst: string | null;
   readonly moveBack: string | null;
+  /** The roles that are moved to start them: `A on HV-01`; null if there are none. */
+  readonly start: string | null;
   /** The steps for guest clusters and NLB clusters; null if there are none. */
   readonly guestsBefore: string | null;
   readonly guestsBeforeFailback: string | null;

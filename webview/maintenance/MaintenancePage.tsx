@@ -263,6 +263,7 @@ function Step({ step, index, order, catchUp, act, reorder }: StepProps): VNode {
         ]}
         <Saving text={step.savingInReturn} />
         <Moves label="Move back" text={step.moveBack} />
+        {step.start !== null && [<dt key="start">Start</dt>, <dd key="started">{step.start}</dd>]}
         {repair !== null && [
           <dt key="storage">Data</dt>,
           <dd key="storage time">

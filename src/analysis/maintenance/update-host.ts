@@ -29,7 +29,7 @@ export interface MaintenanceMove {
 }
 
 /** A group and the node that it moves to. */
-interface GroupMove {
+export interface GroupMove {
   readonly group: string;
   readonly to: string;
 }
@@ -74,8 +74,8 @@ export interface HostUpdate {
   readonly preempted: readonly Group[];
   /** Groups that are stopped before the drain, because others can move live only then. */
   readonly stoppedFirst: readonly Group[];
-  /** Those of them that start again on another node. */
-  readonly startedElsewhere: readonly GroupMove[];
+  /** Groups that have failed or were stopped first, and are moved to start them when the host is back. */
+  readonly offlineMoves: readonly GroupMove[];
   /** Groups that are moved live one by one, and back later, on releases that cannot drain a node. */
   readonly movedFirst: readonly GroupMove[];
   /** Live moves before the drain, which would not find memory for all groups. */
@@ -288,7 +288,7 @@ export type DrainedHost = Omit<
   | 'rolesAtShutdown'
   | 'off'
   | 'movesBack'
-  | 'startedElsewhere'
+  | 'offlineMoves'
   | 'noFailback'
 >;
 
@@ -424,6 +424,24 @@ function startAndResume(
   return { resumed_ms, noFailback: undefined };
 }
 
+/** Moves virtual machines back that have failed on another host. They would wait for their retry period there. */
+function moveFailedBack(
+  { groups }: Cluster,
+  run: StepwiseRun,
+  host: ClusterNode,
+  stuck: readonly string[],
+): readonly GroupMove[] {
+  const failed = groups.all
+    .filter((group) => hasLeft(run.state, group, host) && run.state.get('group', group.name, 'state') === 'failed')
+    .filter((group) => machineNames([group]).some((name) => stuck.includes(name)));
+  return failed.flatMap((group) => {
+    if (!run.mayMove(group, host.name)) return [];
+    perform(run, [`move group ${writeName(group.name)} to ${writeName(host.name)} quick`]);
+    run.wait(() => ownerOf(run.state, group) === host.name);
+    return { group: group.name, to: host.name };
+  });
+}
+
 /** Starts groups, and waits. Returns those that have had to move for that. */
 function startGroups(run: StepwiseRun, groups: readonly Group[]): readonly GroupMove[] {
   const owners = groups.map((group) => ownerOf(run.state, group));
@@ -477,7 +495,7 @@ export function bringHostBack(
     run,
     memoryMoves.map(({ group, from, to }) => ({ group, from: to, to: from })).reverse(),
   );
-  const startedElsewhere = startGroups(run, stoppedFirst);
+  const offlineMoves = [...moveFailedBack(cluster, run, host, stuck), ...startGroups(run, stoppedFirst)];
   run.waitForClients();
   waitForStopped(run, eventsOfStep());
 
@@ -500,6 +518,6 @@ export function bringHostBack(
     preempted,
     noFailback,
     movesBack,
-    startedElsewhere,
+    offlineMoves,
   };
 }

@@ -68,6 +68,8 @@ function stepReport(step: MaintenanceStep): object {
     preempted: machineNames(step.preempted),
     stopped_first: step.stoppedFirst.map(({ name }) => name),
     moved_first: step.memoryMoves.map(({ group, from, to }) => ({ group: group.name, from: from.name, to: to.name })),
+    ...(step.noFailback && { no_failback: step.noFailback }),
+    ...(step.offlineMoves.length > 0 && { offline_moves: step.offlineMoves }),
     ...(Object.values(guestSteps).flat().length > 0 && {
       guest_steps: {
         before: guestSteps.before.map(guestStepReport),

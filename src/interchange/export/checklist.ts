@@ -5,6 +5,7 @@ import type { Version } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import { isPool } from '../../model/pools';
 import { availabilityResourcesOf, hasAvailabilityGroup } from '../../model/replicas';
+import { distinct } from '../../util/arrays';
 import { checklistFunctions } from './checklist-functions';
 import { guestInstructions, instructionsBeforeDrain, rejoinInstructions } from './checklist-guests';
 import { firstCommands } from './powershell/preamble';
@@ -51,8 +52,10 @@ function memoryMoveCommand({ group, to }: MemoryMove): string {
   return unlessOnNode(group.name, to.name, moveCommand(group.name, to.name));
 }
 
+/** This move is not live, so it would interrupt a group that runs. */
 function offlineMoveCommand(group: string, to: string): string {
-  return unlessOnNode(group, to, `Move-ClusterGroup -Name ${literal(group)} -Node ${literal(to)} | Out-Host`);
+  const move = `Move-ClusterGroup -Name ${literal(group)} -Node ${literal(to)} | Out-Host`;
+  return `if (@(Get-OnlineRole) -notcontains ${literal(group)}) { ${unlessOnNode(group, to, move)} }`;
 }
 
 /** The planned new primaries by availability group, as an argument. */
@@ -128,8 +131,9 @@ const noFailbackReasons = {
 };
 
 function bringBackCommands(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): readonly string[] {
-  const { host, stoppedFirst, movedFirst, noFailback } = step;
+  const { host, stoppedFirst, movedFirst, offlineMoves, noFailback } = step;
   const name = literal(host);
+  const started = distinct([...offlineMoves.map(({ group }) => group), ...stoppedFirst.map((group) => group.name)]);
   const staying = formatStaying(cluster, step);
   const resume = [
     `Wait-Node ${name} 'Paused', 'Up'`,
@@ -142,8 +146,8 @@ function bringBackCommands(cluster: Cluster, plan: Maintenance, step: Maintenanc
     ...(cluster.profile.drains ? resume : [`Start-ClusterNode -Name ${name} | Out-Host`]),
     `Wait-Node ${name} 'Up'`,
     ...movedFirst.map(({ group }) => moveCommand(group, host)),
-    ...step.startedElsewhere.map(({ group, to }) => offlineMoveCommand(group, to)),
-    ...stoppedFirst.map((group) => `Start-ClusterGroup -Name ${literal(group.name)} | Out-Host`),
+    ...offlineMoves.map(({ group, to }) => offlineMoveCommand(group, to)),
+    ...started.map((group) => `Start-ClusterGroup -Name ${literal(group)} | Out-Host`),
     'Wait-Role $roles',
     ...step.movesBack.map(memoryMoveCommand),
     ...(staying ? [`Read-Answer ${literal(`Check that these run again: ${staying}.`)} 'done' | Out-Null`] : []),

@@ -10,7 +10,7 @@ import { preventsPlan, type Maintenance, type MaintenanceStep } from '../../anal
 import type { MemoryMove } from '../../analysis/maintenance/memory-moves';
 import type { SaveTime } from '../../analysis/maintenance/save-time';
 import type { SecondFailureRisk } from '../../analysis/maintenance/second-failure';
-import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
+import type { GroupMove, MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { fabricBlocks } from '../../language/schema/fabric';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
@@ -146,7 +146,7 @@ const explanations: Readonly<Record<InterruptionReason, string>> = {
   reconnect: 'After a move to another subnet, clients need the reconnect_time to find the new address.',
   device: 'A virtual machine with an assigned device cannot move live: it is shut down, and starts on the other node.',
   saved: 'A role with other resources than virtual machines and disks cannot move live: it goes offline to move.',
-  member: 'A guest cluster or NLB cluster is unavailable while too many of its virtual machines are interrupted.',
+  member: 'A role of a guest cluster stops with its virtual machine. An NLB cluster stops if too few members are left.',
   moved: 'Roles without virtual machines cannot move live: they go offline, and come online on the other node.',
   // Last, so that it never explains an outage that the plan causes.
   not_running: 'The outage is there before the plan begins.',
@@ -338,6 +338,13 @@ export function describeSaving({ saved, restored, ms }: SaveTime): string {
 /** Returns `A from HV-02 to HV-01, then B from HV-03 to HV-02`. */
 export function describeMoves(moves: readonly MemoryMove[]): string {
   return moves.map(({ group, from, to }) => `${group.name} from ${from.name} to ${to.name}`).join(', then ');
+}
+
+/** Returns `A and B on HV-01, then C on HV-02`. */
+export function describeStarts(moves: readonly GroupMove[]): string {
+  return [...groupBy(moves, ({ to }) => to)]
+    .map(([node, own]) => `${formatList(own.map(({ group }) => group))} on ${node}`)
+    .join(', then ');
 }
 
 /** Lists the rates behind the times of a plan, as far as it uses them. */

@@ -34,6 +34,7 @@ import {
   describeLeftOut,
   describeFailovers,
   describeMoves,
+  describeStarts,
   formatInterruption,
   formatSeconds,
   groupInterruptions,
@@ -102,7 +103,7 @@ function stepTable(cluster: Cluster, plan: Maintenance): Printout {
 
 /** Says what an administrator has to do beside a drain, and what breaks down. */
 export function stepLines({ breakdowns }: Maintenance, step: MaintenanceStep): readonly Line[] {
-  const { host, stoppedFirst, memoryMoves, movesBack, guestSteps } = step;
+  const { host, stoppedFirst, memoryMoves, movesBack, offlineMoves, guestSteps } = step;
   const failovers = describeFailovers(step);
   return [
     guestSteps.before.length > 0 && `Before ${host}, ${describeGuestSteps(guestSteps.before)}.`,
@@ -114,6 +115,7 @@ export function stepLines({ breakdowns }: Maintenance, step: MaintenanceStep): r
       `Before you resume ${host}, ${describeGuestSteps(guestSteps.beforeFailback)}.`,
     step.noFailback === 'guest_witness' && `Resume ${host} without failback.`,
     movesBack.length > 0 && `After ${host}, move back live: ${describeMoves(movesBack)}.`,
+    offlineMoves.length > 0 && `After ${host}, start ${describeStarts(offlineMoves)}.`,
     guestSteps.after.length > 0 && `After ${host}, ${describeGuestSteps(guestSteps.after)}.`,
     ...breakdowns.filter((one) => one.host === host).map(({ text }) => `${host}: ${text}.`),
   ];

@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { planMaintenance } from '../../../src/analysis/maintenance/plan';
+import { maintenanceChecklist } from '../../../src/interchange/export/checklist';
+import { stepLines } from '../../../src/presentation/maintenance/text';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
 
-/** A virtual machine that is saved on one node fails on the other, and returns after its retry period. */
+/** A virtual machine that is saved on one node fails on the other. */
 function design(first: string, second: string): string {
   return `cluster C { version = "2022"  quorum { witness = "account" } }
 node A { memory = 32GB  ${first} }
@@ -21,5 +23,19 @@ describe('the next step of a plan', () => {
     const cluster = clusterOf(design(first, second));
     const { interrupted } = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 1_200_000 }));
     expect(interrupted.filter(({ service }) => service.name === 'SQL').map(({ ms }) => ms)).toEqual([24_000]);
+  });
+
+  it('moves such a virtual machine back, and does not wait for its retry period', () => {
+    const cluster = clusterOf(design('processor_vendor = intel', 'processor_vendor = amd'));
+    const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 1_200_000 }));
+    expect(plan.steps.map(({ offlineMoves }) => offlineMoves)).toEqual([
+      [{ group: 'S1', to: 'A' }],
+      [{ group: 'S2', to: 'B' }],
+    ]);
+    expect(plan.interrupted.filter(({ ms }) => ms > 25 * 60_000)).toEqual([]);
+    expect(plan.steps.flatMap((step) => stepLines(plan, step))).toContain('After A, start S1 on A.');
+    expect(maintenanceChecklist(cluster, plan, [])).toMatch(
+      /Move-ClusterGroup -Name 'S1' -Node 'A'.*\s+Start-ClusterGroup -Name 'S1'/,
+    );
   });
 });

@@ -43,6 +43,33 @@ describe('hacluster maintenance', () => {
     expect(status).toBe(0);
   });
 
+  const withGuests = String.raw`cluster C { version = "2019"  quorum { witness = "//NAS/W" } }
+defaults { node { memory = 64GB }  virtual_machine { memory = 4GB } }
+node A  node B
+virtual_machine FS { host = A }
+group S1 { owner = A  priority = low  virtual_machine S1 }
+group S2 { owner = B  priority = low  virtual_machine S2 }
+guest_cluster G { members = [S1, S2]  quorum { witness = "\\FS\G" }  group R { generic_service Orders } }
+`;
+
+  it.each([
+    [withGuests, { guest_steps: { before_failback: [{ action: 'wait_for_witness', guest_cluster: 'G' }] } }],
+    [
+      `${withGuests}group P { owner = A  virtual_machine P { possible_owners = [A] } }`,
+      { no_failback: 'guest_witness' },
+    ],
+    [
+      withGuests
+        .replaceAll('priority = low', '')
+        .replace('node A  node B', 'node A { processor_vendor = intel }  node B { processor_vendor = amd }'),
+      { offline_moves: [{ group: 'S1', to: 'A' }] },
+    ],
+  ])('says in JSON how a node comes back (%#)', async (text, step) => {
+    const guests = put(folder, 'guests.hacluster', text);
+    const { stdout } = await run(['maintenance', guests, '--order', 'A', '--format', 'json']);
+    expect(JSON.parse(stdout)).toMatchObject({ steps: [step] });
+  });
+
   it('writes a scenario that runs as a test of the design', async () => {
     const low = 'group "Low" { owner = B  priority = low  virtual_machine "Low" { memory = 4GB } }\n';
     const both = put(folder, 'both.hacluster', design + low);
@@ -352,7 +379,7 @@ group G1 { owner = A  virtual_machine G1 { memory = 8GB } }
 group G2 { owner = B  virtual_machine G2 { memory = 8GB } }
 ${guest('storage = [S]  group I { resource R { type = "SQL Server" } }')}`,
       /Interrupted: GC .*\n.* the path to its storage/,
-      /too many of its virtual machines/,
+      /stops with its virtual machine/,
     ],
     [
       'a virtual machine that is interrupted, and later stays down',
