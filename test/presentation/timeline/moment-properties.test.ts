@@ -111,9 +111,13 @@ const laws: Readonly<Record<string, (ran: Ran, withOneFault: Ran) => void>> = {
 
   'no phase between an action and its outcome repeats a sentence of the one before': ({ run, view }) => {
     const sentences = view.phases.map(({ sentence }) => sentence.split(/(?<=\.) /).filter(Boolean));
-    for (const [index, { kind, first }] of phasesOf(run).slice(0, -1).entries()) {
+    for (const [index, { kind, first, last }] of phasesOf(run).slice(0, -1).entries()) {
       if (kind === 'outcome' || run.events[first - 1]?.kind === 'action') continue;
-      expect(sentences[index]?.filter((sentence) => sentences[index - 1]?.includes(sentence))).toEqual([]);
+      // That quorum holds is a new fact after each lost node.
+      const losesNode = run.events.slice(first - 1, last).some(({ code }) => code === 'removed');
+      const isNew = (sentence: string) => losesNode && sentence === 'Quorum holds.';
+      const repeated = sentences[index]?.filter((sentence) => sentences[index - 1]?.includes(sentence));
+      expect(repeated?.filter((sentence) => !isNew(sentence))).toEqual([]);
     }
   },
 
