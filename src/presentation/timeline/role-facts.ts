@@ -8,7 +8,7 @@ import { historyOf } from '../../run/history';
 import { isPlanned, triggerOf } from '../../run/placements';
 import { causesOf, eventOf, formOf, subjectOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
-import { reliesOn } from './event-facts';
+import { factKindOf, reliesOn } from './event-facts';
 import type { Fact, MoveReason } from './fact';
 import { obstacleToPlacement, obstacleToStart } from './obstacles';
 
@@ -60,6 +60,16 @@ function nameOfFailed(cluster: Cluster, role: Group, subject: Subject): Subject 
   return resource && isConfiguration(resource) ? subjectOf('group', role.name) : subject;
 }
 
+/** Returns the obstacle to a start, unless this is a restart and an earlier phase has named the same one. */
+function newObstacle(cluster: Cluster, run: Run, event: TraceEvent, facts: readonly Fact[]): string | undefined {
+  const obstacle = obstacleToStart(cluster, run, event);
+  const restart = eventOf(run.events, event.cause ?? 0);
+  const earlier = eventOf(run.events, restart?.cause ?? 0);
+  if (earlier?.subject.name !== event.subject.name || factKindOf(run, earlier) !== 'failedStart') return obstacle;
+  const isKnown = facts.every((fact) => fact.event !== earlier) && obstacleToStart(cluster, run, earlier) === obstacle;
+  return isKnown ? undefined : obstacle;
+}
+
 type Reduce = (fact: Fact) => Fact | readonly Fact[];
 
 /** Returns a function that completes or drops each of the facts about a role. */
@@ -103,7 +113,7 @@ function reducerOf(cluster: Cluster, run: Run, role: Group, facts: readonly Fact
         return {
           ...fact,
           subject: nameOfFailed(cluster, role, fact.subject),
-          reason: obstacleToStart(cluster, run, event),
+          reason: newObstacle(cluster, run, event, facts),
           isAfterMove: moved > 0 && step > moved,
         };
       default:

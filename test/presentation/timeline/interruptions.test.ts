@@ -62,6 +62,14 @@ describe('a phase', () => {
     expect(phase?.when).toBe(when);
   });
 
+  it('gives the reason only once if a restart fails like the start', () => {
+    const slow = 'generic_service Engine { online_time = 2m  pending_timeout = 1m }';
+    const cluster = clusterOf(`${hosts}\ngroup SQL { owner = N2  ${slow} }`);
+    const phases = describePhases(cluster, runOf(cluster, ['0s fail node N2']));
+    const failures = phases.filter(({ headline }) => headline.startsWith('Engine cannot start'));
+    expect(failures.map(({ sentence }) => sentence.includes('pending timeout'))).toEqual([true, false]);
+  });
+
   it('says when an application that was turned off serves', () => {
     const cluster = clusterOf(turnedOff);
     const phases = describePhases(cluster, runOf(cluster, ['0s start virtual_machine Till', '1h fail node N2']));
