@@ -424,22 +424,22 @@ function startAndResume(
   return { resumed_ms, noFailback: undefined };
 }
 
-/** Moves virtual machines back that have failed on another host. They would wait for their retry period there. */
-function moveFailedBack(
-  { groups }: Cluster,
-  run: StepwiseRun,
-  host: ClusterNode,
-  stuck: readonly string[],
-): readonly GroupMove[] {
-  const failed = groups.all
-    .filter((group) => hasLeft(run.state, group, host) && run.state.get('group', group.name, 'state') === 'failed')
-    .filter((group) => machineNames([group]).some((name) => stuck.includes(name)));
-  return failed.flatMap((group) => {
-    if (!run.mayMove(group, host.name)) return [];
+function hasFailedElsewhere(state: ClusterState, group: Group, host: ClusterNode): boolean {
+  return hasLeft(state, group, host) && state.get('group', group.name, 'state') === 'failed';
+}
+
+/**
+ * Moves groups back that have failed on another host, where they would wait for their retry period.
+ * A group that a retry has brought back gets its step too, because that depends on the minute in which the host returns.
+ */
+function moveFailedBack(run: StepwiseRun, failed: readonly Group[], host: ClusterNode): readonly GroupMove[] {
+  const isBack = (group: Group): boolean => ownerOf(run.state, group) === host.name;
+  for (const group of failed) {
+    if (!hasFailedElsewhere(run.state, group, host) || !run.mayMove(group, host.name)) continue;
     perform(run, [`move group ${writeName(group.name)} to ${writeName(host.name)} quick`]);
-    run.wait(() => ownerOf(run.state, group) === host.name);
-    return { group: group.name, to: host.name };
-  });
+    run.wait(() => isBack(group));
+  }
+  return failed.filter(isBack).map(({ name }) => ({ group: name, to: host.name }));
 }
 
 /** Starts groups, and waits. Returns those that have had to move for that. */
@@ -484,6 +484,9 @@ export function bringHostBack(
     ...stuck.filter((name) => !leaving.some(({ machine }) => machine === name)),
     ...stuckRoles.filter((name) => !rolesAtShutdown.some(({ group }) => group === name)),
   ];
+  const failed = cluster.groups.all.filter(
+    (group) => hasFailedElsewhere(state, group, host) && machineNames([group]).some((name) => stuck.includes(name)),
+  );
 
   const update = { ...departure, started_ms, booted_ms };
   const { resumed_ms, noFailback } = startAndResume(cluster, run, host, update, guests);
@@ -495,7 +498,7 @@ export function bringHostBack(
     run,
     memoryMoves.map(({ group, from, to }) => ({ group, from: to, to: from })).reverse(),
   );
-  const offlineMoves = [...moveFailedBack(cluster, run, host, stuck), ...startGroups(run, stoppedFirst)];
+  const offlineMoves = [...moveFailedBack(run, failed, host), ...startGroups(run, stoppedFirst)];
   run.waitForClients();
   waitForStopped(run, eventsOfStep());
 

@@ -25,14 +25,14 @@ describe('the next step of a plan', () => {
     expect(interrupted.filter(({ service }) => service.name === 'SQL').map(({ ms }) => ms)).toEqual([24_000]);
   });
 
-  it('moves such a virtual machine back, and does not wait for its retry period', () => {
+  it.each([20, 21])('moves such a virtual machine back after an update of %i minutes', (minutes) => {
     const cluster = clusterOf(design('processor_vendor = intel', 'processor_vendor = amd'));
-    const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 1_200_000 }));
+    const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: minutes * 60_000 }));
     expect(plan.steps.map(({ offlineMoves }) => offlineMoves)).toEqual([
       [{ group: 'S1', to: 'A' }],
       [{ group: 'S2', to: 'B' }],
     ]);
-    expect(plan.interrupted.filter(({ ms }) => ms > 25 * 60_000)).toEqual([]);
+    expect(plan.interrupted.filter(({ ms }) => ms > (minutes + 5) * 60_000)).toEqual([]);
     expect(plan.steps.flatMap((step) => stepLines(plan, step))).toContain('After A, start S1 on A.');
     expect(maintenanceChecklist(cluster, plan, [])).toMatch(
       /Move-ClusterGroup -Name 'S1' -Node 'A'.*\s+Start-ClusterGroup -Name 'S1'/,
