@@ -281,6 +281,7 @@ const wordings: Readonly<Record<FactKind, Describe>> = {
   paused: describePauses,
   withoutStorage: (facts) => say(facts, 'waits for storage', 'wait for storage'),
   cutOff: (facts) => `${say(facts, 'is', 'are')} cut off from clients`,
+  newAddress: (facts) => `Clients have to find the new address of ${who(facts)}`,
   saved: (facts) => say(facts, 'is saved', 'are saved') + onNodes(facts),
   takenOffline: (facts) => say(facts, 'goes offline for its move', 'go offline for their moves'),
   booted: (facts) => say(facts, 'has started', 'have started'),

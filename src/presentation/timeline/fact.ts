@@ -10,6 +10,7 @@ export type OutageFactKind =
   | 'paused'
   | 'withoutStorage'
   | 'cutOff'
+  | 'newAddress'
   | 'saved'
   | 'takenOffline'
   | 'booted'

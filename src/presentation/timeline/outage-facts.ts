@@ -41,7 +41,8 @@ const lossesByState: Readonly<Partial<Record<ShownState, OutageFactKind>>> = {
   no_network: 'cutOff',
 };
 
-function kindOfLoss({ subject }: Outage, event: TraceEvent, statuses: Statuses): OutageFactKind {
+function kindOfLoss({ subject, waits }: Outage, event: TraceEvent, statuses: Statuses): OutageFactKind {
+  if (waits[0]?.why === 'reconnect') return 'newAddress';
   if (event.code === 'saving' && subject.kind === 'virtual_machine') return 'saved';
   const status = statuses.of(subject);
   if (status?.service === 'partial') return 'partlyDown';

@@ -46,6 +46,15 @@ const turnedOff = `${hosts}
 ${machine('Till', 'state = offline')}
 application Shop { needs = Till }`;
 
+const twoSubnets = `cluster HV { version = "2022"  quorum { witness = "//OUTSIDE/Witness" } }
+site East  site West
+network LAN { virtual_switches = [External]  subnet = "10.0.0.0/24"  site = East }
+network WestLAN { virtual_switches = [External]  subnet = "10.2.0.0/24"  site = West }
+network Heartbeat { role = cluster }
+node N1 { memory = 64GB  site = East }
+node N2 { memory = 64GB  site = West }
+group Web { owner = N1  virtual_machine Web { memory = 2GB  virtual_switches = [External]  reconnect_time = 5m } }`;
+
 const [nodeFails, storageFails] = ['0s fail node N1', '0s fail storage SAN'];
 
 describe('a phase', () => {
@@ -54,6 +63,7 @@ describe('a phase', () => {
     ['Detected', '20 s', 'The guest cluster SQL loses quorum with 1 of 3 votes.', guests, nodeFails],
     ['Fails', '0 s', 'The witness of SQL is unavailable.', guests, nodeFails],
     ['Fails', '0 s', '4 VMs are paused, and can resume if the storage returns within 30 min.', crowded, storageFails],
+    ['Moves', '24.6 s', 'Clients have to find the new address of Web.', twoSubnets, '0s fail network LAN'],
     ['Stays down', 'at the end', 'Lab: it was preempted by ERP', crowded, nodeFails],
   ])('“%s %s” says “%s”', (label, when, sentence, text, action) => {
     const cluster = clusterOf(text);
