@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { pick, runCommand } from '../test/browser/driver/commands.mjs';
+import { analyze, pick, runCommand } from '../test/browser/driver/commands.mjs';
 import { drawn, goToPhase, showDiagram } from '../test/browser/driver/diagram.mjs';
 import { openFile } from '../test/browser/driver/editor.mjs';
 import { answerNewDesign } from '../test/browser/driver/new-design.mjs';
@@ -90,7 +90,7 @@ async function fail(page, row, phase) {
 /** @param {Page} page @param {string} example @param {string} command */
 async function plan(page, example, command) {
   await openFile(page, `${example}.hacluster`);
-  await runCommand(page, `HA Cluster: ${command}`);
+  await analyze(page, command);
   await panel(page).locator('.answer h2:visible', { hasNotText: '…' }).first().waitFor();
   await panel(page).locator('progress').first().waitFor({ state: 'hidden' });
 }
@@ -157,8 +157,11 @@ const panels = {
       .getByRole('button', { name: 'Step Through Recovery' })
       .waitFor();
   },
-  'docs/images/targets': (page) => plan(page, 'office', 'Check Recovery Targets (RTO and RPO)'),
-  'docs/images/failures': (page) => plan(page, 'three-node-lab', 'Verify Failure Tolerance'),
+  'docs/images/failures': async (page) => {
+    await page.setViewportSize({ width: 1440, height: 615 });
+    await plan(page, 'office', 'Verify Failure Tolerance');
+    await panel(page).locator('.remedies[aria-busy="false"]').waitFor();
+  },
   'docs/images/capacity': (page) => plan(page, 'sixteen-hosts', 'Plan Capacity'),
   'docs/images/maintenance': (page) => plan(page, 'three-node-lab', 'Plan Maintenance'),
   'docs/images/import': async (page) => {

@@ -14,6 +14,7 @@ import { maintenancePlan } from './features/maintenance';
 import { registerManual } from './features/manual';
 import { movesPage } from './features/moves';
 import { registerNewDesign } from './features/new-design/new-design';
+import { registerPalette } from './features/palette';
 import { registerProblems } from './features/problems';
 import { registerProperties } from './features/properties/properties';
 import { registerReports } from './features/report';
@@ -60,6 +61,7 @@ const features: readonly Feature[] = [
   registerReports,
   registerInterchange,
   registerCollector,
+  registerPalette,
 ];
 
 /** Returns the version in the extension's manifest. */

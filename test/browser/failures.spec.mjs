@@ -1,6 +1,6 @@
 // The page Failures as a person uses it: the grid, the card of a cell, the simulation behind it, and a remedy.
 import assert from 'node:assert/strict';
-import { runCommand } from './driver/commands.mjs';
+import { analyze } from './driver/commands.mjs';
 import { debug, sessionEnded, showRun, currentPosition } from './driver/debugging.mjs';
 import { designFile } from './driver/design.mjs';
 import { focusEditor, openFile, problems } from './driver/editor.mjs';
@@ -42,7 +42,7 @@ describe('a single point of failure', () => {
   it('is selected at first, and keeps its color when its risk is accepted', async () => {
     const { page } = window();
     await focusEditor(page, name);
-    await runCommand(page, 'HA Cluster: Verify Failure Tolerance');
+    await analyze(page, 'Verify Failure Tolerance');
     const frame = panel(page);
     const card = cardOf(frame);
     await card.getByText(/^If SAN1 is lost/).waitFor();
@@ -71,7 +71,7 @@ describe('the grid of failures', () => {
     const { page, folder } = window();
     designFile(folder, name).change('node "RESERVE" { memory = 64GB', 'node "RESERVE" { memory = 32GB');
     await openFile(page, name);
-    await runCommand(page, 'HA Cluster: Verify Failure Tolerance');
+    await analyze(page, 'Verify Failure Tolerance');
     const frame = await showPage(page);
     await frame.getByRole('heading', { name: 'Does not survive the loss of WARD-1, WARD-2 or WARD-3' }).waitFor();
     await frame.locator('td > [data-tone="red"]').first().waitFor();

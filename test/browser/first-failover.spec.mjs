@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { inProject } from '../../scripts/lib/project.mjs';
-import { answer, pick, runCommand } from './driver/commands.mjs';
+import { answer, pick, runCommand, startExport } from './driver/commands.mjs';
 import { isDebugging } from './driver/debugging.mjs';
 import { applyFix, line, openFile, problems, squiggles } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
@@ -288,7 +288,7 @@ describe('the first failover of a new user', function () {
     await runCommand(page, 'HA Cluster: Inject Failure…');
     await chooseFault('Inject Failure', 'HV-02');
     await headline(diagram(), 'HV-02 loses power');
-    await runCommand(page, 'HA Cluster: Save Trace…');
+    await startExport(page, 'Save Trace…');
     const target = page.locator('.quick-input-widget input.input');
     await until(
       'the name of the trace',

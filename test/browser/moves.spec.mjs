@@ -1,6 +1,6 @@
 // The table of Verify Moves as a person uses it: a cell, its reason, the simulation behind it, and the table after a change.
 import assert from 'node:assert/strict';
-import { pickFromMenu, runCommand } from './driver/commands.mjs';
+import { analyze, pickFromMenu, runCommand } from './driver/commands.mjs';
 import { debug, sessionEnded, showRun, currentPosition, stepTo } from './driver/debugging.mjs';
 import { designFile } from './driver/design.mjs';
 import { focusEditor, openFile, typeOver } from './driver/editor.mjs';
@@ -24,7 +24,7 @@ describe('verifying moves', () => {
     const { page, folder } = window();
     designFile(folder, name).change('node "RESERVE" { memory = 64GB', 'node "RESERVE" { memory = 32GB');
     await openFile(page, name);
-    await runCommand(page, 'HA Cluster: Verify Moves');
+    await analyze(page, 'Verify Moves');
     await page.locator('.tab', { hasText: 'Planning: node-in-reserve' }).waitFor();
     frame = panel(page);
     await cellOf(frame, 'RECORDS-01', 'is here').waitFor();

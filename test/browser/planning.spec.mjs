@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { runCommand } from './driver/commands.mjs';
+import { analyze } from './driver/commands.mjs';
 import { debug, sessionEnded, showRun } from './driver/debugging.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
@@ -20,7 +20,7 @@ describe('planning capacity', () => {
   it('says how many more virtual machines fit, and follows the values', async () => {
     const { page } = window();
     await openFile(page, name);
-    await runCommand(page, 'HA Cluster: Plan Capacity');
+    await analyze(page, 'Plan Capacity');
     frame = panel(page);
     await frame.getByText('How many more VMs fit').click();
     await frame.getByText(/^6 more VMs/).waitFor();
@@ -67,7 +67,6 @@ describe('the planning pages of a design', () => {
 
   for (const [command, view, verdict] of [
     ['Verify Failure Tolerance', 'Failures', /^Survives any one node, but not/],
-    ['Check Recovery Targets', 'Failures', /^Survives any one node, but not/],
     ['Estimate Availability', 'Availability', /^Down about/],
     ['Verify Moves', 'Moves', /^Every role starts/],
     ['Plan Maintenance', 'Maintenance', /^All 3 nodes are updated/],
@@ -75,7 +74,7 @@ describe('the planning pages of a design', () => {
     it(`open with the verdict of ${command}, in one tab`, async () => {
       const { page } = window();
       await (command === 'Verify Failure Tolerance' ? openFile(page, name) : focusEditor(page, name));
-      await runCommand(page, `HA Cluster: ${command}`);
+      await analyze(page, command);
       await panel(page).locator('.tabs [aria-current]', { hasText: view }).waitFor();
       await panel(page).locator('.answer h2:visible', { hasText: verdict }).waitFor();
       assert.equal(await page.locator('.tab', { hasText: 'Planning: ' }).count(), 1);
@@ -103,7 +102,7 @@ describe('planning maintenance', () => {
   it('plans the updates of all nodes, and adds them to the design as a scenario', async () => {
     const { page } = window();
     await openFile(page, name);
-    await runCommand(page, 'HA Cluster: Plan Maintenance');
+    await analyze(page, 'Plan Maintenance');
     frame = panel(page);
     await frame.getByRole('heading', { name: /^All 3 nodes are updated by/ }).waitFor();
     await screenshot(page, 'maintenance');

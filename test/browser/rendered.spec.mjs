@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { runCommand } from './driver/commands.mjs';
+import { startExport } from './driver/commands.mjs';
 import { openFile, problems } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
 import { screenshot } from './driver/screenshot.mjs';
@@ -15,7 +15,7 @@ describe('a report', () => {
   it('is saved, and shown in a tab', async () => {
     const { page, folder } = window();
     await openFile(page, 'three-node-lab.hacluster');
-    await runCommand(page, 'HA Cluster: Save Report…');
+    await startExport(page, 'Save Report…');
     await page.locator('.quick-input-title', { hasText: 'Save Report' }).waitFor();
     await page.keyboard.press('Enter');
     await page.locator('.tab.active', { hasText: 'three-node-lab-report.html' }).waitFor();
@@ -33,7 +33,7 @@ describe('a runbook', () => {
   it('is saved, and shown in a tab', async () => {
     const { page, folder } = window();
     await openFile(page, 'storage-replica.hacluster');
-    await runCommand(page, 'HA Cluster: Save Runbook…');
+    await startExport(page, 'Save Runbook…');
     await page.locator('.quick-input-title', { hasText: 'Save Runbook' }).waitFor();
     await page.keyboard.press('Enter');
     await panel(page)

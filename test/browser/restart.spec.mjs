@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { examplesFolder } from '../../scripts/lib/project.mjs';
-import { listed, pick, pickFault, runCommand } from './driver/commands.mjs';
+import { analyze, listed, pick, pickFault, runCommand } from './driver/commands.mjs';
 import { watchPolicy } from './driver/console.mjs';
 import { designFile } from './driver/design.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
@@ -61,7 +61,7 @@ describe('a restart', () => {
     // A design opens where the keyboard is: with the texts, not with the pages.
     await focusEditor(page, small);
     await openFile(page, lab);
-    await runCommand(page, 'HA Cluster: Plan Capacity');
+    await analyze(page, 'Plan Capacity');
     await panel(page).getByText('How many more VMs fit').click();
     await panel(page).getByRole('spinbutton', { name: 'Memory of each GB' }).fill('16');
     await panel(page)
@@ -70,10 +70,10 @@ describe('a restart', () => {
 
     await focusEditor(page, lab);
     await openFile(page, reserve);
-    await runCommand(page, 'HA Cluster: Verify Moves');
+    await analyze(page, 'Verify Moves');
     await noMemory(panel(page)).first().waitFor();
     await focusEditor(page, reserve);
-    await runCommand(page, 'HA Cluster: Verify Failure Tolerance');
+    await analyze(page, 'Verify Failure Tolerance');
     await panel(page).locator('.failure-grid').waitFor();
 
     await reloadKeeping(page, [

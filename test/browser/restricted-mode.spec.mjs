@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { answer, notification, pick, runCommand } from './driver/commands.mjs';
+import { answer, notification, pick, runCommand, startExport } from './driver/commands.mjs';
 import { isDebugging } from './driver/debugging.mjs';
 import { designFile } from './driver/design.mjs';
 import { drawn, endSimulation, headline, shape, showDiagram } from './driver/diagram.mjs';
@@ -149,7 +149,7 @@ describe('Restricted Mode', () => {
     const saved = 'saved.hatrace';
     await headline(panel(page), 'HostA loses power');
     await page.locator('.editor-instance .view-lines').first().click();
-    await runCommand(page, 'HA Cluster: Save Trace…');
+    await startExport(page, 'Save Trace…');
     const field = page.locator('.quick-input-widget input.input');
     await until(
       'a name to change',

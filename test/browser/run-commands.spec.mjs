@@ -1,5 +1,5 @@
 // Commands for a paused simulation, from the palette and from its panel, and a second simulation beside it.
-import { answer, listed, pick, pickFault, pickFromMenu, runCommand } from './driver/commands.mjs';
+import { analyze, answer, listed, pick, pickFault, pickFromMenu, runCommand } from './driver/commands.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
 import { drawn, endSimulation, fromMenu, headline, shape } from './driver/diagram.mjs';
@@ -78,7 +78,7 @@ describe('a paused run', () => {
   it('stays as it is while a move of another design is stepped through', async () => {
     const { page } = window();
     await openFile(page, other);
-    await runCommand(page, 'HA Cluster: Verify Moves');
+    await analyze(page, 'Verify Moves');
     await page.locator('.tab.active', { hasText: 'Planning: node-in-reserve' }).waitFor();
     const moves = panel(page);
     await moves.locator('tbody tr', { hasText: 'RECORDS-01' }).locator('td', { hasText: 'starts' }).first().click();

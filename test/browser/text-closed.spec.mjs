@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { answer, listed, notification, pick, runCommand } from './driver/commands.mjs';
+import { answer, listed, notification, pick, runCommand, startExport } from './driver/commands.mjs';
 import { designFile } from './driver/design.mjs';
 import { drawn, endSimulation, goToPhase, headline, showDiagram } from './driver/diagram.mjs';
 import { openFile } from './driver/editor.mjs';
@@ -143,7 +143,7 @@ describe('a design whose text is closed', () => {
 
   it('offers the export in the command palette', async () => {
     const { page } = window();
-    await runCommand(page, 'HA Cluster: Export as PowerShell or JSON…');
+    await startExport(page, 'Export as PowerShell or JSON…');
     await listed(page, 'a script that builds the cluster').waitFor();
     await page.keyboard.press('Escape');
   });

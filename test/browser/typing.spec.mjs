@@ -1,5 +1,5 @@
 // A design from typed answers, a scenario in the user's own words, and its script.
-import { notification, pick, runCommand } from './driver/commands.mjs';
+import { notification, pick, runCommand, startExport } from './driver/commands.mjs';
 import { drawn, goToPhase, shape } from './driver/diagram.mjs';
 import { applyFix, line, openFile, squiggles } from './driver/editor.mjs';
 import { answerNewDesign } from './driver/new-design.mjs';
@@ -106,7 +106,7 @@ describe('typing', () => {
 
   it('opens the exported script, and counts what it leaves out', async () => {
     const { page } = window();
-    await runCommand(page, 'HA Cluster: Export as PowerShell or JSON…');
+    await startExport(page, 'Export as PowerShell or JSON…');
     await pick(page, 'a script that builds the cluster');
     const field = page.locator('.quick-input-widget input.input');
     await until(

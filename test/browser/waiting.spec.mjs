@@ -1,6 +1,6 @@
 // Nothing moves on a page while its answers arrive, and an old answer stays until there is a new one.
 import assert from 'node:assert/strict';
-import { runCommand } from './driver/commands.mjs';
+import { analyze, runCommand } from './driver/commands.mjs';
 import { drawn, endSimulation, goToPhase } from './driver/diagram.mjs';
 import { focusEditor, line, openFile, typeOver } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
@@ -72,7 +72,7 @@ describe('waiting for answers', () => {
 
   it('keeps the remedies below the selected cell when a page is shown again', async () => {
     const { page } = window();
-    await runCommand(page, 'HA Cluster: Verify Failure Tolerance');
+    await analyze(page, 'Verify Failure Tolerance');
     await panel(page).locator('.cell-card b').waitFor({ timeout: 120_000 });
     await page.locator('.tab', { hasText: 'Diagram' }).click();
     await drawn(page, 'overview');
@@ -98,7 +98,7 @@ describe('waiting for answers', () => {
       const { page } = window();
       await runCommand(page, 'View: Close All Editors');
       await openFile(page, name);
-      await runCommand(page, `HA Cluster: ${command}`);
+      await (command.startsWith('Show') ? runCommand(page, `HA Cluster: ${command}`) : analyze(page, command));
       const frame = panel(page);
       await frame.locator(last).first().waitFor({ timeout: 120_000 });
       await settled(frame);

@@ -41,6 +41,8 @@ export const commands = {
   undo: 'hacluster.undo',
   save: 'hacluster.save',
   performAction: 'hacluster.performAction',
+  chooseAnalysis: 'hacluster.chooseAnalysis',
+  chooseExport: 'hacluster.chooseExport',
   verifyMoves: 'hacluster.verifyMoves',
   checkTargets: 'hacluster.checkTargets',
   verifyTolerance: 'hacluster.verifyTolerance',

@@ -68,6 +68,37 @@ export const listed = (page, label) => page.locator(rows, { hasText: label }).fi
 export const pick = (page, label) => listed(page, label).click();
 
 /**
+ * Opens a planning page from the palette.
+ * @param {Page} page
+ * @param {string} label such as "Plan Capacity"
+ */
+export async function analyze(page, label) {
+  await runCommand(page, 'HA Cluster: Analyze');
+  await pickFromCommands(page, 'What do you want to know?', label);
+}
+
+/**
+ * Starts an export from the palette.
+ * @param {Page} page
+ * @param {string} label such as "Save Report…"
+ */
+export async function startExport(page, label) {
+  await runCommand(page, 'HA Cluster: Export');
+  await pickFromCommands(page, 'What do you want to save?', label);
+}
+
+/**
+ * Waits for the list by its placeholder, because the palette before it can have rows with the same words.
+ * @param {Page} page
+ * @param {string} placeholder
+ * @param {string} label
+ */
+async function pickFromCommands(page, placeholder, label) {
+  await page.getByPlaceholder(placeholder).waitFor();
+  await pick(page, label);
+}
+
+/**
  * Ticks a failure in the list of failures. It is searched if its section is folded.
  * @param {Page} page
  * @param {string} label
