@@ -26,6 +26,6 @@ describe.each([
   });
 
   it('replaces these commands in the palette', () => {
-    for (const { command } of choices) expect(menus.commandPalette).toContainEqual({ command, when: 'false' });
+    for (const { command } of choices) expect(menus['commandPalette']).toContainEqual({ command, when: 'false' });
   });
 });

@@ -11,15 +11,22 @@ import {
   unitOfMember,
 } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
-import type { Application, Group, NlbCluster, Server } from '../../model/elements';
+import type { Application, Disk, Group, NlbCluster, Server } from '../../model/elements';
 import { failsWith } from '../../model/needs/failures';
-import { domainControllersOf, elementsIn, isNeedMet, type Need } from '../../model/needs/needs';
+import {
+  areNeedsMet,
+  domainControllersOf,
+  elementsIn,
+  isNeedMet,
+  type Need,
+  needsBehind,
+} from '../../model/needs/needs';
 import { machinesOf } from '../../model/owners';
 import { availabilityGroupOf } from '../../model/replicas';
 import { isOffByDesign } from '../../run/applications';
 import { distinct, groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import { type Fault, faultAction } from '../failures/faults';
+import { type Fault, faultAction, isRedundant } from '../failures/faults';
 import type { RecoveryCase, RecoveryColumn } from '../grid/recovery-table';
 import type { Counterparts } from './counterparts';
 import { commonKinds } from './recoveries';
@@ -213,4 +220,25 @@ export function newSets(current: TabledDesign, counterparts: Counterparts): read
   return setsOf(current.cluster)
     .filter((set) => !matchingSet(set, counterparts.before, counterparts))
     .map((set) => ({ set, stop: [...stopsOf(current, set, isStopped).values()][0] }));
+}
+
+/** A disk without which too few members of a set have what they need. */
+export interface CommonDisk {
+  readonly set: AlternativeSet;
+  readonly disk: Disk;
+}
+
+function commonDisksOf(cluster: Cluster, { need }: AlternativeSet): readonly Disk[] {
+  const disks = [...needsBehind(cluster, [need]).keys()].filter((element) => element.kind === 'disk');
+  return disks.filter((disk) => !areNeedsMet(cluster, [need], (element) => element === disk));
+}
+
+/** The recovery table has no column for a redundant disk, such as a volume of a pool, so `stoppedSets` cannot find these. */
+export function newCommonDisks(counterparts: Counterparts): readonly CommonDisk[] {
+  const { before, after } = counterparts;
+  return setsOf(after).flatMap((set) => {
+    const old = matchingSet(set, before, counterparts);
+    const disk = commonDisksOf(after, set).find(({ name, key }) => isRedundant(after, { kind: 'disk', name, key }));
+    return old && disk && commonDisksOf(before, old).length === 0 ? { set, disk } : [];
+  });
 }

@@ -13,8 +13,8 @@ import type { ScenarioAttempt } from '../scenarios';
 import type { FigureName, SomeResults } from '../targets/misses';
 import type { LongerInterruption } from './longer-interruptions';
 import type { SafetyComparison, Weakness } from './safer';
-import type { NewSet, StoppedSet } from './alternatives';
-import type { NightDrawback } from './patch-nights';
+import type { CommonDisk, NewSet, StoppedSet } from './alternatives';
+import type { LongerNight, NightDrawback } from './patch-nights';
 import type { WeakerVolumes } from './resiliency';
 import type { AlikeRecoveries, UnrecoverableServices } from './recoveries';
 
@@ -75,6 +75,8 @@ export type Note =
   | Drawback
   | { readonly type: 'added' | 'removed' | 'turned_off'; readonly services: readonly Member[] }
   | ({ readonly type: 'new_set' } & NewSet)
+  | ({ readonly type: 'common_disk' } & CommonDisk)
+  | LongerNight
   | { readonly type: 'hidden_finding'; readonly findings: readonly [Finding, ...Finding[]] }
   | { readonly type: 'question'; readonly question: OpenQuestion }
   | { readonly type: 'free_memory'; readonly beforeMb: number; readonly afterMb: number }

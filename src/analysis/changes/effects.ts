@@ -8,7 +8,7 @@ import { isOffByDesign } from '../../run/applications';
 import { distinct } from '../../util/arrays';
 import type { Work } from '../progress';
 import { compareSafety, type SafetyComparison } from './safer';
-import { dissolvesSet, newSets } from './alternatives';
+import { dissolvesSet, newCommonDisks, newSets } from './alternatives';
 import { assessmentOf } from './assessment';
 import { Counterparts, fingerprintOf } from './counterparts';
 import { findDrawbacks } from './drawbacks';
@@ -23,6 +23,7 @@ import {
 } from './findings';
 import { gravestFirst } from './gravity';
 import { noLongerDeclared, omitsFacts } from './omissions';
+import { longerNight } from './patch-nights';
 import { newQuestions } from './questions';
 import { hasLongerDowntime, newUnrecoverable } from './recoveries';
 import { maxMachinesOfPatchNight, patchNightOf } from '../grid/patch-night';
@@ -186,6 +187,8 @@ export function* findEffects(
       ...services,
       ...drawbacks.filter((drawback) => !isWorse(drawback)),
       ...newSets(current, counterparts).map((added) => ({ type: 'new_set', ...added }) as const),
+      ...newCommonDisks(counterparts).map((common) => ({ type: 'common_disk', ...common }) as const),
+      ...(nights ? longerNight(nights.a, nights.b) : []),
       ...neutral.map((drawback) => ({ type: 'former', drawback }) as const),
       ...findingEffects('hidden_finding', hidden),
       ...questions.map((question) => ({ type: 'question', question }) as const),

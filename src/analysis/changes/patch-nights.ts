@@ -117,3 +117,18 @@ export function nightDrawbacks(
     ...missedRtos(own, other, counterparts, interruptions),
   ];
 }
+
+export interface LongerNight {
+  readonly type: 'longer_night';
+  readonly before_ms: number;
+  readonly after_ms: number;
+}
+
+/** A night that only takes longer interrupts nobody, but may no longer fit into the maintenance window. */
+export function longerNight(before: PatchNight, after: PatchNight): readonly LongerNight[] {
+  const lengthOf = ({ obstacles }: PatchNight): number => obstacles.steps.at(-1)?.to_ms ?? 0;
+  const before_ms = lengthOf(before);
+  const after_ms = lengthOf(after);
+  const isLonger = before.isPossible && after.isPossible && isMuchLonger({ outage_ms: after_ms, other_ms: before_ms });
+  return isLonger ? [{ type: 'longer_night', before_ms, after_ms }] : [];
+}

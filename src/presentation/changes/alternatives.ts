@@ -1,5 +1,5 @@
 /** Sets of alternatives in words. */
-import type { AlternativeSet, NewSet, StoppedSet } from '../../analysis/changes/alternatives';
+import type { AlternativeSet, CommonDisk, NewSet, StoppedSet } from '../../analysis/changes/alternatives';
 import { formatHolders } from '../../analysis/targets/wording';
 import type { EffectLine } from '../../protocol/effect-lines';
 import { capitalised } from '../../util/text';
@@ -33,5 +33,12 @@ export function newSetLine({ set, stop }: NewSet): EffectLine {
     `new alternatives for ${formatUser(set)}: ${formatHolders(set.members, maxNames)}.`,
     stop && `${capitalised(describeStop(stop))}.`,
     stop?.actions,
+  );
+}
+
+export function commonDiskLine({ set, disk }: CommonDisk): EffectLine {
+  return effectLine(
+    `${formatUser(set)} has no alternative left without the disk ${disk.name}.`,
+    `Before, it had one after the loss of ${formatAnyFailure('disk')}.`,
   );
 }

@@ -3,14 +3,14 @@ import type { ChangeEffects, Gap, Note, WorseEffect } from '../../analysis/chang
 import { formatServiceNames } from '../../analysis/failures/wording';
 import { formatHolders } from '../../analysis/targets/wording';
 import type { Cluster } from '../../model/cluster';
-import { formatDuration } from '../../model/duration';
+import { formatDuration, formatRounded } from '../../model/duration';
 import { formatMemory } from '../../model/memory';
 import type { EffectLine, EffectsView } from '../../protocol/effect-lines';
 import { unique } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import { questionViews } from '../questions/view';
 import { pluralOfKind } from '../tolerance/verdict';
-import { newSetLine } from './alternatives';
+import { commonDiskLine, newSetLine } from './alternatives';
 import { drawbackLine, findingLine, formatTarget } from './drawbacks';
 import { describeIf, effectLine } from './line';
 
@@ -46,6 +46,12 @@ export function describeChangeEffect(cluster: Cluster, effect: WorseEffect | Not
       );
     case 'new_set':
       return newSetLine(effect);
+    case 'common_disk':
+      return commonDiskLine(effect);
+    case 'longer_night':
+      return effectLine(
+        `the patch night takes ${formatRounded(effect.after_ms)} (was ${formatRounded(effect.before_ms)}).`,
+      );
     case 'undeclared': {
       const kinds = effect.kinds.map((kind) => (kind === 'domain' ? 'domain controllers' : pluralOfKind(kind)));
       return effectLine(`the loss of ${formatList(kinds)} is no longer tested.`, 'The design declares none.');

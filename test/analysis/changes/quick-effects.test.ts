@@ -1,6 +1,7 @@
 /** One small design for each kind of effect. The wording and the rare cases are in effects.test.ts, which is slow. */
 import { expect, it } from 'vitest';
 import { findEffects } from '../../../src/analysis/changes/effects';
+import { presentEffects } from '../../../src/presentation/changes/effects';
 import { runToEnd } from '../../../src/util/slices';
 import { designOf } from '../../support/design';
 
@@ -34,4 +35,31 @@ it.each([
   const { worse } = runToEnd(findEffects(before, designOf(changed), { skipsQuestions: true }));
   expect(changed).not.toBe(base);
   expect(worse).toMatchObject(expected ? [expected] : []);
+});
+
+const pool = String.raw`cluster HCI { version = "2025"  domain_controllers = []  quorum { witness = "cloud" } }
+defaults { node { memory = 64GB  memory_reserve = 16GB  boot_time = 5m } }
+node N1
+node N2
+storage Pool { kind = storage_spaces_direct }
+disk V1 { storage = Pool  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
+disk V2 { storage = Pool  shared_volume = true  volume "C:\ClusterStorage\Volume2" }
+application Shop { needs = WEB1 or WEB2 }
+group WEB1 { owner = N1  virtual_machine WEB1 { memory = 4GB  vhd "C:\ClusterStorage\Volume1\a.vhdx" } }
+group WEB2 { owner = N2  virtual_machine WEB2 { memory = 4GB  vhd "C:\ClusterStorage\Volume2\b.vhdx" } }`;
+
+it.each([
+  // text | replaced by | notes
+  ['Volume2\\b', 'Volume1\\b', ['Shop has no alternative left without the disk V1.']],
+  ['b.vhdx', 'c.vhdx', []],
+  [
+    'storage_spaces_direct',
+    'storage_spaces_direct  repair_time = 3h',
+    ['The patch night takes 6 h 42 min (was 1 h 42 min).'],
+  ],
+])('in a pool, with %s changed to %s', (text, replacement, expected) => {
+  const effects = runToEnd(
+    findEffects(designOf(pool), designOf(pool.replace(text, replacement)), { skipsQuestions: true }),
+  );
+  expect(presentEffects(effects).notes.map(({ headline }) => headline)).toEqual(expected);
 });
