@@ -60,6 +60,7 @@ export type WorseEffect =
   | Drawback
   | LoweredRequirement
   | ({ readonly type: 'new_unrecoverable' } & UnrecoverableServices)
+  | ({ readonly type: 'common_disk' } & CommonDisk)
   | { readonly type: 'undeclared'; readonly kinds: readonly (FaultKind | 'domain')[] }
   | { readonly type: 'no_cluster' };
 
@@ -75,7 +76,6 @@ export type Note =
   | Drawback
   | { readonly type: 'added' | 'removed' | 'turned_off'; readonly services: readonly Member[] }
   | ({ readonly type: 'new_set' } & NewSet)
-  | ({ readonly type: 'common_disk' } & CommonDisk)
   | LongerNight
   | { readonly type: 'hidden_finding'; readonly findings: readonly [Finding, ...Finding[]] }
   | { readonly type: 'question'; readonly question: OpenQuestion }

@@ -165,6 +165,7 @@ export function* findEffects(
   const worse: readonly WorseEffect[] = [
     ...drawbacks.filter(isWorse),
     ...newUnrecoverable(current, counterparts).map((lost) => ({ type: 'new_unrecoverable', ...lost }) as const),
+    ...newCommonDisks(counterparts).map((common) => ({ type: 'common_disk', ...common }) as const),
     ...(undeclared.length > 0 ? [{ type: 'undeclared', kinds: undeclared } as const] : []),
     ...lowered,
   ];
@@ -187,7 +188,6 @@ export function* findEffects(
       ...services,
       ...drawbacks.filter((drawback) => !isWorse(drawback)),
       ...newSets(current, counterparts).map((added) => ({ type: 'new_set', ...added }) as const),
-      ...newCommonDisks(counterparts).map((common) => ({ type: 'common_disk', ...common }) as const),
       ...(nights ? longerNight(nights.a, nights.b) : []),
       ...neutral.map((drawback) => ({ type: 'former', drawback }) as const),
       ...findingEffects('hidden_finding', hidden),

@@ -17,6 +17,7 @@ const order = [
   'target',
   'scenario',
   'stopped_set',
+  'common_disk',
   'night_outage',
   'night_interruption',
   'night_rto',

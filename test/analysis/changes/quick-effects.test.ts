@@ -49,17 +49,13 @@ group WEB1 { owner = N1  virtual_machine WEB1 { memory = 4GB  vhd "C:\ClusterSto
 group WEB2 { owner = N2  virtual_machine WEB2 { memory = 4GB  vhd "C:\ClusterStorage\Volume2\b.vhdx" } }`;
 
 it.each([
-  // text | replaced by | notes
-  ['Volume2\\b', 'Volume1\\b', ['Shop has no alternative left without the disk V1.']],
-  ['b.vhdx', 'c.vhdx', []],
-  [
-    'storage_spaces_direct',
-    'storage_spaces_direct  repair_time = 3h',
-    ['The patch night takes 6 h 42 min (was 1 h 42 min).'],
-  ],
-])('in a pool, with %s changed to %s', (text, replacement, expected) => {
-  const effects = runToEnd(
-    findEffects(designOf(pool), designOf(pool.replace(text, replacement)), { skipsQuestions: true }),
-  );
-  expect(presentEffects(effects).notes.map(({ headline }) => headline)).toEqual(expected);
+  // text | replaced by | worse | notes
+  ['Volume2\\b', 'Volume1\\b', ['Shop has no alternative left without the disk V1.'], []],
+  ['b.vhdx', 'c.vhdx', [], []],
+  ['direct', 'direct  repair_time = 3h', [], ['The patch night takes 6 h 42 min (was 1 h 42 min).']],
+])('in a pool, with %s changed to %s', (text, replacement, worse, notes) => {
+  const changed = designOf(pool.replace(text, replacement));
+  const view = presentEffects(runToEnd(findEffects(designOf(pool), changed, { skipsQuestions: true })));
+  expect(view.worse.map(({ headline }) => headline)).toEqual(worse);
+  expect(view.notes.map(({ headline }) => headline)).toEqual(notes);
 });
