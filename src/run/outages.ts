@@ -4,19 +4,34 @@ import { isOtherRole, type VirtualMachine } from '../model/elements';
 import type { MissingCopies } from '../model/needs/data';
 import { shouldRun } from '../model/owners';
 import { append } from '../util/arrays';
+import { memoize } from '../util/memoize';
 import type { EventLog } from './event-log';
 import { propertyIndex, type ClusterState } from './state';
 import { createTable } from './subject-table';
 import { roleState } from './subjects';
-import { subjectOf, type Outage, type Run, type StateValue, type Subject, type SubjectKind } from './trace';
-import type { Wait, WaitLog } from './waits';
+import { subjectKey, subjectOf, type Outage, type Run, type StateValue, type Subject, type SubjectKind } from './trace';
+import type { Reason, Wait, WaitLog } from './waits';
 
 /** A period in which requests got no answer, before the cluster reacted. An outage that begins in it counts from its start. */
 export interface Stall {
   subjects: readonly Subject[];
   readonly from_ms: number;
   to_ms: number;
+  /** Set if each of the subjects waits for I/O. */
+  io?: IoWait;
 }
+
+/** The events in which a wait for I/O began and ended, and its reason. */
+interface IoWait {
+  readonly began: number;
+  readonly ended: number | null;
+  readonly reason: Reason;
+}
+
+export type IoStall = Required<Stall>;
+
+/** A longer wait for I/O is an outage, even if nothing fails. This is `TimeOutValue` of a disk in Windows, and `SessTimeout` of SMB. */
+export const toleratedIoWait_ms = 60_000;
 
 /** A run from the state before the first event to its end. */
 export interface RunRecord extends Pick<Run, 'repeatsFrom_ms'> {
@@ -78,15 +93,60 @@ export function gapsAtStart(cluster: Cluster, initial: ClusterState): readonly S
   return gaps;
 }
 
-/** Returns a function that moves the start of an outage back to the start of the first stall in which it begins. */
-export function createBackdater(stalls: readonly Stall[]): (subject: Subject, time_ms: number) => number {
+/** Returns a function that moves the start of an outage back to that of the stall in which it begins, and of those that lead to it. */
+const backdaterOf = memoize(({ stalls }: RunRecord): ((subject: Subject, time_ms: number) => number) => {
   if (stalls.length === 0) return (_, time_ms) => time_ms;
   const bySubject = createTable((): Stall[] => []);
-  for (const stall of stalls) for (const subject of stall.subjects) bySubject.of(subject).push(stall);
+  const latestFirst = stalls.toSorted((left, right) => right.from_ms - left.from_ms);
+  for (const stall of latestFirst) for (const subject of stall.subjects) bySubject.of(subject).push(stall);
   return (subject, time_ms) =>
     bySubject
       .of(subject)
-      .reduce((first, { from_ms, to_ms }) => (time_ms <= to_ms ? Math.min(first, from_ms) : first), time_ms);
+      .reduce((first, { from_ms, to_ms }) => (first <= to_ms ? Math.min(first, from_ms) : first), time_ms);
+});
+
+/** Adds the outages of subjects that stayed online, and waited too long for I/O. */
+function withIoOutages(
+  run: RunRecord,
+  outages: readonly Outage[],
+  isWanted: (subject: Subject) => boolean,
+): readonly Outage[] {
+  const stalls = run.stalls.filter((stall): stall is IoStall => stall.io !== undefined);
+  if (stalls.length === 0) return outages;
+  const all = [...outages];
+  const bySubject = createTable((): Outage[] => []);
+  for (const outage of outages) bySubject.of(outage.subject).push(outage);
+  // A stall that continues another one covers both.
+  for (const stall of stalls.sort((left, right) => right.from_ms - left.from_ms))
+    for (const subject of stall.subjects.filter(isWanted)) {
+      const outage = outageOfStall(run, stall, subject, bySubject.of(subject));
+      if (!outage) continue;
+      bySubject.of(subject).push(outage);
+      all.push(outage);
+    }
+  return all.sort((left, right) => left.from_ms - right.from_ms);
+}
+
+/** Returns the part of a stall that the other outages of a subject leave, if that is long enough to be an outage. */
+function outageOfStall(
+  run: RunRecord,
+  stall: IoStall,
+  subject: Subject,
+  others: readonly Outage[],
+): Outage | undefined {
+  const earlierEnds = others.filter(({ from_ms }) => from_ms < stall.to_ms).map(({ to_ms }) => to_ms ?? Infinity);
+  const from_ms = Math.max(backdaterOf(run)(subject, stall.from_ms), ...earlierEnds);
+  if (Math.min(stall.to_ms, run.end_ms) - from_ms <= toleratedIoWait_ms) return undefined;
+  const { began, ended, reason } = stall.io;
+  return {
+    subject: subjectOf(subject.kind, subject.name),
+    from_ms,
+    to_ms: ended === null ? null : stall.to_ms,
+    reason: 'disk',
+    began,
+    ended,
+    waits: [{ ...reason, from_ms }],
+  };
 }
 
 /** An outage while it is collected. `order` is how many had begun before. */
@@ -121,9 +181,9 @@ function hasOutages(cluster: Cluster, { kind, name }: Subject): boolean {
  * once.
  */
 export function outagesOf(run: RunRecord): readonly Outage[] {
-  const { cluster, log, initial, stalls } = run;
+  const { cluster, log, initial } = run;
   const bySubject = createTable((subject): Watched => ({ subject, state: null, reachable: null, latest: undefined }));
-  const backdate = createBackdater(stalls);
+  const backdate = backdaterOf(run);
   const all: Period[] = [];
   const begin = (watched: Watched, began: number | null, from_ms: number, isCutOff: boolean): void => {
     watched.latest = {
@@ -167,7 +227,7 @@ export function outagesOf(run: RunRecord): readonly Outage[] {
       latest.to_ms = latest.ended = null;
     } else begin(watched, id, Math.max(backdate(watched.subject, time_ms), latest?.to_ms ?? 0), after === 'cut_off');
   });
-  return all
+  const recorded = all
     .filter(({ from_ms, to_ms }) => to_ms !== from_ms)
     .sort((one, other) => one.from_ms - other.from_ms || one.order - other.order)
     .map((period): Outage => {
@@ -177,6 +237,7 @@ export function outagesOf(run: RunRecord): readonly Outage[] {
       const lacksDisk = subject.kind === 'group' && waits.some(({ why }) => storageReasons.has(why));
       return { subject, from_ms, to_ms, reason: lacksDisk ? 'disk' : 'cut_off', began, ended, waits };
     });
+  return withIoOutages(run, recorded, (subject) => hasOutages(cluster, subject));
 }
 
 /** Checks whether an outage is that of an application, which never counts as a service. */
@@ -236,7 +297,7 @@ export function gapsOf<S extends Subject>(
   if (subjects.length === 0) return [];
   const gaps: { -readonly [K in keyof Outage]: Outage[K] }[] = [];
   const latest = new Map<S, (typeof gaps)[number]>();
-  const backdate = createBackdater(run.stalls);
+  const backdate = backdaterOf(run);
   const stateAt = run.log.replay(run.initial);
   const hasChanged = (state: ClusterState, element: S): boolean =>
     serves(state, element) === (latest.get(element)?.to_ms === null);
@@ -268,7 +329,8 @@ export function gapsOf<S extends Subject>(
       }
     firstStep = lastEvent + 1;
   }
-  return gaps;
+  const keys = new Set(subjects.map(({ kind, name }) => subjectKey(subjectOf(kind, name))));
+  return withIoOutages(run, gaps, ({ kind, name }) => keys.has(subjectKey(subjectOf(kind, name))));
 }
 
 const storageReasons: ReadonlySet<Wait['why']> = new Set<Wait['why']>(['disk', 'takeover', 'no_replica']);

@@ -13,15 +13,7 @@ import { allOutagesOf } from './applications';
 import { checkNoDataLoss } from './data-loss';
 import type { RunInput, TimedExpectation } from './input';
 import { observedState } from './observed';
-import {
-  gapsOf,
-  isAvailable,
-  isRecurring,
-  kindsWithOutages,
-  outageReasons,
-  outagesOf,
-  type RunRecord,
-} from './outages';
+import { gapsOf, isAvailable, isRecurring, kindsWithOutages, outageReasons, type RunRecord } from './outages';
 import type { ClusterState } from './state';
 import {
   findSubject,
@@ -217,22 +209,43 @@ function checkOutage(run: RunRecord, term: ExpectTerm, window: Window, cut: bool
   return { passed, detail: 'no outage', settled_ms, ...(neverServes(run, subject) && { neverServes: true }) };
 }
 
+const notAnswering = 'not answering';
+
+/** Returns a function that checks whether some subjects are in an outage at a time, although no state shows that. */
+function createStallCheck(run: RunRecord, subjects: readonly Subject[]): (time_ms: number) => boolean {
+  const isOwn = (one: Subject): boolean => subjects.some(({ kind, name }) => kind === one.kind && name === one.name);
+  const stalls = run.stalls.filter((stall) => stall.subjects.some(isOwn));
+  // Requests that wait are only an outage if they fail in the end, or wait too long.
+  const gaps = stalls.length === 0 ? [] : subjects.flatMap((subject) => gapsFor(run, subject));
+  return (time_ms) => {
+    const covers = ({ from_ms, to_ms }: Window): boolean => from_ms <= time_ms && time_ms < to_ms;
+    return stalls.some(covers) && gaps.some(covers);
+  };
+}
+
+/** Returns the claim that a subject serves and answers. */
+function claimAnswering(run: RunRecord, subject: Subject, claim: Claim): Claim {
+  const isStalled = createStallCheck(run, [machineSubject(run.cluster, subject) ?? subject]);
+  return {
+    holds: (state, time_ms) => claim.holds(state, time_ms) && !isStalled(time_ms),
+    describe: (state, time_ms) => {
+      const reported = claim.describe(state, time_ms);
+      const isHidden = claim.holds(state, time_ms) && isStalled(time_ms);
+      return isHidden ? `${notAnswering}, although reported as ${reported}` : reported;
+    },
+  };
+}
+
 /** Returns the claim that a subject is online or serving for its clients too, whatever the cluster still reports. */
 function claimInService(run: RunRecord, subject: Subject, claim: Claim): Claim {
-  const { cluster, stalls } = run;
+  const { cluster } = run;
   const group = subject.kind === 'group' ? cluster.groups.get(subject.name.toLowerCase()) : undefined;
   const machines = group
     ? machinesOf(group)
         .filter(({ values }) => values.state === 'running')
         .map(({ name }) => subjectOf('virtual_machine', name))
     : [machineSubject(cluster, subject) ?? []].flat();
-  const isOwn = (one: Subject): boolean =>
-    [subject, ...machines].some(({ kind, name }) => kind === one.kind && name === one.name);
-  // Requests that wait are only an outage if they fail in the end.
-  const outages = stalls.length === 0 ? [] : outagesOf(run).filter((outage) => isOwn(outage.subject));
-  const own = stalls.filter(
-    (stall) => stall.subjects.some(isOwn) && outages.some(({ from_ms }) => from_ms === stall.from_ms),
-  );
+  const isStalled = createStallCheck(run, [subject, ...machines]);
   const problemIn = (state: ClusterState, time_ms: number): string | undefined => {
     const states = [
       observedState(cluster, state, subject),
@@ -240,7 +253,7 @@ function claimInService(run: RunRecord, subject: Subject, claim: Claim): Claim {
     ];
     if (['down', 'roles_down', 'stopped'].some((one) => states.includes(one))) return 'down';
     if (states.includes('cut_off') || isOutOfReach(cluster, state, subject)) return outageReasons.cut_off;
-    return own.some(({ from_ms, to_ms }) => from_ms <= time_ms && time_ms < to_ms) ? outageReasons.disk : undefined;
+    return isStalled(time_ms) ? notAnswering : undefined;
   };
   return {
     holds: (state, time_ms) => claim.holds(state, time_ms) && problemIn(state, time_ms) === undefined,
@@ -328,7 +341,10 @@ function checkTerm(
   }
   const claim = claimOf(run, term);
   if (claim && statement.time?.kind === 'within') return checkWithin(run, term, claim, window, input);
-  if (claim) return look(run, claim, window, statement.time?.kind !== 'always');
+  if (claim) {
+    const serving = term.kind === 'state' && term.state.text === 'serving' && findSubject(run.cluster, term.subject);
+    return look(run, serving ? claimAnswering(run, serving, claim) : claim, window, statement.time?.kind !== 'always');
+  }
   const timed = statement.time !== undefined && statement.time.kind !== 'always';
   return checkOutage(run, term, window, timed || isCutOff);
 }

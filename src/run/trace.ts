@@ -203,7 +203,7 @@ export interface Outage {
   readonly subject: Subject;
   readonly from_ms: number;
   readonly to_ms: number | null;
-  /** It was running all the time, but clients could not reach it; `disk`: a scale-out file server lacked its storage. */
+  /** It was running all the time, but clients could not reach it; `disk`: it lacked its storage. */
   readonly reason?: 'cut_off' | 'disk' | undefined;
   /** The events in which it began and ended; null if it is there from the start, or lasts until the end. */
   readonly began: number | null;

@@ -3,7 +3,8 @@
  * `reactToTask`, below it, runs after every task and reads the marks that changes leave on the engine.
  *
  * After a failure of …
- * - a disk, storage or path: `storageChanged` → its resource fails at the next health check → as for a resource
+ * - a disk, pool or path: `storageChanged` → its resource fails at the next health check → as for a resource
+ * - any other storage: `storageChanged` after a timeout; until then, `reviewHeldIo` notes the services that wait
  * - a CSV or file share: `storageChanged` → its virtual machines are paused, or fail before 2016
  * - a resource: `handleFailures` restarts it, or fails its group over → `advanceGroups` moves and starts the group
  * - a node: its resources stop (`failNode`) → `contactChanged` → `votesChanged` → `membershipChanged` → `advanceGroups`
@@ -75,6 +76,7 @@ import { sortForPlacement } from './questions/groups';
 import { areAllMembersFrozen, hasPendingMembershipChange } from './questions/nodes';
 import { haveUngroupedDisksChanged } from './questions/storage';
 import { checkAddresses, watchFailedWorkloads } from './resources/health';
+import { reviewHeldIo } from './resources/held-io';
 import { checkDiskUsers, followNeededResources } from './resources/storage-loss';
 import { reviewStoragePaths } from './resources/storage-paths';
 import type { Engine, GuestRun } from './state/engine';
@@ -265,6 +267,7 @@ export function reactToTask(engine: Engine): void {
   }
   reviewServerAccess(engine);
   reviewShareHosts(engine);
+  reviewHeldIo(engine);
   recordWaits(engine);
 }
 

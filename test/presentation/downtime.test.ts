@@ -87,7 +87,10 @@ describe('where the time goes', () => {
       'a repair',
       machine('A'),
       'at 0s fail storage SAN; at 10m repair storage SAN',
-      ['10 min | A waits for disk CSV1 until “repair storage SAN”'],
+      [
+        '20 s | Detection | path_timeout of SAN (default)',
+        '9 min 40 s | A waits for disk CSV1 until “repair storage SAN”',
+      ],
     ],
     [
       'a server',
@@ -138,8 +141,8 @@ describe('where the time goes', () => {
         '4 min | Resiliency period | resiliency_default_period (default)',
         '2 min 13 s | A starts | boot_time (guessed)',
         '52.7 s | A is saved | memory',
-        '10 min | A waits for disk CSV1 until “repair storage SAN”',
-        '29 s | 2 shorter parts',
+        '9 min 40 s | A waits for disk CSV1 until “repair storage SAN”',
+        '49 s | 2 shorter parts',
       ],
     ],
     ['what stays down', sql(), 'at 0s fail resource Engine permanently', []],

@@ -203,8 +203,8 @@ const behaviors: readonly Behavior[] = [
   {
     says: 'before 2016 it fails',
     design: [headOf({ version: '2012R2', nodes: 2, quorum: share }), ...shared],
-    lines: ['at 0s fail storage SAN', 'expect V failed within 4s', 'expect V failed within 5s'],
-    refuted: ['V failed within 4s'],
+    lines: ['at 0s fail storage SAN', 'expect V failed within 24s', 'expect V failed within 25s'],
+    refuted: ['V failed within 24s'],
   },
   {
     says: 'a dependent needs one of the providers joined by or, and outlives the other',

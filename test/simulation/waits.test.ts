@@ -33,10 +33,10 @@ describe('the reasons of an outage', () => {
   it.each<readonly [string, string, string, string]>([
     ['detection, unmonitored, starting', one, '0s fail node A', 'V'],
     ['detection, quorum', one, '0s fail node A; 0s fail witness', 'V'],
-    ['disk (disk CSV1)', one, '0s fail storage SAN', 'V'],
+    ['held_io, disk (disk CSV1)', one, '0s fail storage SAN', 'V'],
     ['stopped', one, '0s offline group V', 'V'],
     ['failed (V)', one, '0s fail resource V permanently', 'V'],
-    ['disk (disk CSV1)', one, '0s fail storage SAN; 1m fail resource V permanently', 'V'],
+    ['held_io, disk (disk CSV1)', one, '0s fail storage SAN; 1m fail resource V permanently', 'V'],
     [
       'quorum',
       hosts(local.replace('8GB', '8GB  configuration_path = "C:\\ClusterStorage\\Volume1"')),

@@ -42,7 +42,7 @@ const examples: readonly Example[] = [
       'expect virtual_machine Local serving within 80s',
       'expect Orders serving within 110s',
       'expect V online at 29m',
-      'expect V offline at 30m',
+      'expect V offline at 31m',
       'expect V online within 20s',
     ],
     refuted: ['virtual_machine V serving within 79s'],
@@ -120,11 +120,11 @@ describe('virtual machines without storage', () => {
 
   it('are turned off once, and nothing else happens until the storage returns', () => {
     const { events } = runOf(clusterOf(designOf('2019')), ['0s fail storage Array', '10h repair storage Array']);
-    const later = events.filter(({ time_ms }) => time_ms > 0);
+    const later = events.filter(({ time_ms }) => time_ms > 20_000);
     expectEvents(later, [
-      '1800s, turned_off, resource V: is turned off: it was paused for 30 min',
-      '1800s, group V, to partial_online, on HV-01',
-      '1800s, turned_off, virtual_machine Local',
+      '1820s, turned_off, resource V: is turned off: it was paused for 30 min',
+      '1820s, group V, to partial_online, on HV-01',
+      '1820s, turned_off, virtual_machine Local',
       '36000s, action',
       '36000s, storage Array, to online',
       '36000s, disk CSV, to online',

@@ -9,14 +9,16 @@ import { describeLink, type SiteLink } from '../../model/links';
 import { failsWith } from '../../model/needs/failures';
 import { providerKey } from '../../model/needs/storage';
 import { carriesHeartbeats, isConnected, networksFailingWith } from '../../model/networks';
+import { isPool } from '../../model/pools';
 import { quorumSetup } from '../../model/quorum';
 import { subjectOf } from '../../run/trace';
 import { capitalised } from '../../util/text';
 import { lackSiteLink } from '../questions/links';
 import { linkKey, shareNetwork } from '../questions/networks';
-import { pathKey, storageState } from '../questions/storage';
-import { applyPathChanges } from '../resources/storage-paths';
+import { hasStorageFailed, pathKey, storageState } from '../questions/storage';
+import { applyPathChanges, holdIoOfStorage } from '../resources/storage-paths';
 import { recordRefusal, recordState, type Engine } from '../state/engine';
+import { cancel } from '../state/planning';
 import type { NodeRun } from '../state/records';
 import { restoreVolume } from '../storage/pool-drives';
 import { failDevice, hasDeviceFailed, repairDevice } from './devices';
@@ -215,15 +217,29 @@ export function setDiskFault(engine: Engine, key: string, failed: boolean, cause
     engine.consequences.storageChanged(engine, cause, failed, failed ? key : undefined);
 }
 
-/** Lets the storage fail with all its disks, or repairs it. */
-export function setStorageFault(engine: Engine, key: string, failed: boolean, cause: number): void {
+/** Lets the storage fail with all its disks, or repairs it. Unless `mayHoldIo` is false, the nodes first wait for it. */
+export function setStorageFault(engine: Engine, key: string, failed: boolean, cause: number, mayHoldIo = true): void {
+  const { storages, storageHolds } = engine.faults;
   const impliedVolume = providerKey({ kind: 'storage', key });
-  if (!failed && restoreVolume(engine, impliedVolume, cause) && !engine.faults.storages.has(key)) return;
-  const subject = subjectOf('storage', engine.cluster.storages.get(key)?.name ?? key);
-  const refusal = { kind: 'storage', subject, cause, text: describeUnchanged(subject.name, failed) } as const;
-  if (!changeFault(engine, engine.faults.storages, key, failed, refusal)) return;
+  if (!failed && restoreVolume(engine, impliedVolume, cause) && !hasStorageFailed(engine, key)) return;
+  const storage = engine.cluster.storages.get(key);
+  const subject = subjectOf('storage', storage?.name ?? key);
+  if (hasStorageFailed(engine, key) === failed) {
+    recordRefusal(engine, { kind: 'storage', subject, cause, text: describeUnchanged(subject.name, failed) });
+    return;
+  }
+  if (!failed) {
+    cancel(storageHolds.get(key)?.timeout);
+    storageHolds.delete(key);
+    storages.delete(key);
+  }
   const text = `Storage ${subject.name} ${failed ? 'fails with all its disks' : 'is available again'}`;
-  const event = recordState(engine, 'storage', subject, storageState(engine, key), cause, text);
+  const event = recordState(engine, 'storage', subject, failed ? 'failed' : storageState(engine, key), cause, text);
+  if (failed && mayHoldIo && storage && !isPool(storage)) {
+    holdIoOfStorage(engine, storage, event);
+    return;
+  }
+  if (failed) storages.add(key);
   engine.poolsChanged = event;
   engine.consequences.storageChanged(engine, event, failed);
 }
@@ -278,7 +294,7 @@ export function setDomainFault(engine: Engine, kind: LocationKind, key: string, 
     );
   else faults.locations.delete(`${kind} ${key}`);
   const concerned = nodeList.filter((one) => nodes.includes(one.node) && one.powered === failed && !one.isShutDown);
-  const affected = storages.map((storage) => storage.key).filter((one) => faults.storages.has(one) !== failed);
+  const affected = storages.map((storage) => storage.key).filter((one) => hasStorageFailed(engine, one) !== failed);
   const affectsWitness = hasWitness && faults.witness !== failed;
   const changing = devices.filter((device) => hasDeviceFailed(engine, device) !== failed);
   if (concerned.length + affected.length + changing.length === 0 && !affectsWitness) {
@@ -287,7 +303,8 @@ export function setDomainFault(engine: Engine, kind: LocationKind, key: string, 
   }
   if (failed) for (const node of concerned) failNode(engine, node, cause);
   for (const device of changing) (failed ? failDevice : repairDevice)(engine, device, cause);
-  for (const storage of affected) setStorageFault(engine, storage, failed, cause);
+  // The roles of lost nodes have to open their disks anew, which no held I/O bridges.
+  for (const storage of affected) setStorageFault(engine, storage, failed, cause, concerned.length === 0);
   if (affectsWitness) setWitnessFault(engine, failed, cause);
   if (!failed) for (const node of concerned) repairNode(engine, node, cause);
 }

@@ -145,12 +145,13 @@ function scaleOutProblem(engine: Engine, group: GroupRun, { volumes }: ScaleOutR
   return { reason: 'disk', text: `${describeDisk(disk)} is unavailable`, cause: event ?? latestCause(engine, group) };
 }
 
-/** Returns the keys of the paths to the volumes that no node can access. */
-function lostPathsOf(engine: Engine, { volumes }: ScaleOutRole): readonly string[] {
-  const lost = volumes.filter((disk) => !isAccessible(engine, disk));
-  return lost.flatMap(({ storage }) =>
-    storage ? engine.nodeList.map(({ node }) => pathKey(node.key, storage.key)) : [],
-  );
+/** Returns since when the volumes that no node can access have given no answer. */
+function volumesUnansweredSince(engine: Engine, { volumes }: ScaleOutRole): number {
+  const storages = volumes.filter((disk) => !isAccessible(engine, disk)).flatMap(({ storage }) => storage?.key ?? []);
+  const paths = storages.flatMap((storage) => engine.nodeList.map(({ node }) => pathKey(node.key, storage)));
+  const holds = storages.flatMap((storage) => engine.faults.storageHolds.get(storage) ?? []);
+  const justTimedOut = holds.filter(({ timeout }) => timeout.time_ms === engine.now);
+  return Math.min(unansweredSince(engine, paths), ...justTimedOut.map(({ from_ms }) => from_ms));
 }
 
 /** Lets the clients of a scale-out file server wait for an answer. If none comes, the outage counts from `from_ms`. */
@@ -176,7 +177,7 @@ function reviewScaleOut(engine: Engine, role: ScaleOutRole): void {
     access.sessionTimeout = undefined;
     access.hasClients = !isStopped && (isOnline || access.hasClients);
   } else if (access.hasClients && !access.sessionTimeout)
-    startSessionTimeout(engine, group, access, unansweredSince(engine, lostPathsOf(engine, role)));
+    startSessionTimeout(engine, group, access, volumesUnansweredSince(engine, role));
 
   const isServedElsewhere = access.hasClients && !isOnline && group.state !== 'failed';
   if (isServedElsewhere !== (access.reachable === true)) {

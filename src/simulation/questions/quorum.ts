@@ -18,7 +18,7 @@ import { lacksDomainForWitness, reachesServer } from './domain';
 import { areSitesDisconnected, losesTie } from './links';
 import { canCommunicate, reachesOutside } from './networks';
 import { isUp, membersUp, nodeOfShareHost } from './nodes';
-import { canUse, diskOf, isBehindFailedLink, isDiskWorking } from './storage';
+import { canUse, diskOf, isBehindFailedLink, isDiskWorking, isStorageSilent } from './storage';
 
 /** Nodes that can all communicate with each other. */
 export type PartitionSide = readonly NodeRun[];
@@ -146,12 +146,18 @@ export function reachesWitness(engine: Engine, nodes: readonly NodeRun[]): boole
   return engine.witnessFailedAt === undefined && canAccessWitness(engine, nodes);
 }
 
+function isOnSilentStorage(engine: Engine, { storage, replica }: DiskPart): boolean {
+  return storage !== undefined && !replica && isStorageSilent(engine, storage.key);
+}
+
 /** Checks whether the witness itself works, with its disk or server, whether a node reaches it or not. */
 export function isWitnessWorking(engine: Engine): boolean {
   const { disk } = quorumSetup(engine.cluster);
   const { witnessServer, witnessShare } = engine.structure.infrastructure;
   if (engine.faults.witness || (witnessServer && engine.infrastructure.devicesDown.has(witnessServer))) return false;
-  return (disk === undefined ? witnessShare : [diskOf(engine, disk)]).every((part) => isDiskWorking(engine, part));
+  return (disk === undefined ? witnessShare : [diskOf(engine, disk)]).every(
+    (part) => isDiskWorking(engine, part) && !isOnSilentStorage(engine, part),
+  );
 }
 
 /**
@@ -162,9 +168,9 @@ export function isWitnessWorking(engine: Engine): boolean {
 export function canAccessWitness(engine: Engine, nodes: readonly NodeRun[], needsDomain = true): boolean {
   const { witness, disk, dynamic } = quorumSetup(engine.cluster);
   if (witness === undefined || engine.faults.witness) return false;
-  // I/O that is held for a failed link wins no vote.
+  // I/O that is held for a failed link or storage wins no vote.
   const canLock = (node: NodeRun, part: DiskPart): boolean =>
-    canUse(engine, node, part) && !isBehindFailedLink(engine, node, part);
+    canUse(engine, node, part) && !isBehindFailedLink(engine, node, part) && !isOnSilentStorage(engine, part);
   if (disk !== undefined) return nodes.some((node) => canVote(node) && canLock(node, diskOf(engine, disk)));
   if (dynamic && !engine.running && !nodes.some(({ hasLatestConfiguration }) => hasLatestConfiguration)) return false;
   const { witnessServer: server, witnessShare } = engine.structure.infrastructure;

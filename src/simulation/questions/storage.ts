@@ -81,6 +81,16 @@ export function storageState({ faults }: Engine, key: string): 'online' | 'faile
   return faults.storages.has(key) || faults.pools.has(key) ? 'failed' : 'online';
 }
 
+/** Checks whether a storage has failed, whether the nodes have noticed that or not. */
+export function hasStorageFailed({ faults }: Engine, key: string): boolean {
+  return faults.storages.has(key) || faults.storageHolds.has(key);
+}
+
+/** Checks whether a storage has failed, and the nodes still hold their I/O. */
+export function isStorageSilent({ faults }: Engine, key: string): boolean {
+  return faults.storageHolds.has(key) && !faults.storages.has(key);
+}
+
 /** Checks whether any disk, storage or host of a share is unavailable to all nodes. */
 export function hasDiskFaults({
   faults: { disks, storages, pools, volumes, withoutSource, shareHosts },

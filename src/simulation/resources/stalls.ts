@@ -1,4 +1,5 @@
 /** Stalls: the time from a loss until the cluster detects it. An outage that follows counts from the loss. */
+import { countWhile } from '../../run/columns';
 import { subjectOf, type Subject } from '../../run/trace';
 import type { Engine } from '../state/engine';
 import type { GroupRun, MachineRun, ResourceRun } from '../state/records';
@@ -57,4 +58,21 @@ export function endStall({ now }: Engine, resource: ResourceRun): void {
   if (!resource.stall) return;
   resource.stall.to_ms = Math.min(resource.stall.to_ms, now);
   resource.stall = undefined;
+}
+
+/** Ends the stall of a resource whose storage has returned in the event `cause`, before a health check has missed it. */
+export function endStorageStall(engine: Engine, resource: ResourceRun, cause: number): void {
+  const { stall, group } = resource;
+  if (!stall) return;
+  endStall(engine, resource);
+  const { log } = engine.recorder;
+  const machines = group.machines.flatMap(({ part }) => engine.machines.get(part.resource.key) ?? []);
+  const waiting = [group, ...group.resources, ...machines, ...machines.flatMap(({ workloads }) => workloads)];
+  const began = countWhile(log.length, (index) => log.timeOf(index + 1) <= stall.from_ms);
+  engine.infrastructure.stalls.push({
+    subjects: waiting.map(({ subject }) => subject),
+    from_ms: stall.from_ms,
+    to_ms: stall.to_ms,
+    io: { began, ended: cause, reason: { why: 'disk' } },
+  });
 }

@@ -1,6 +1,6 @@
 /**
  * Paths of nodes to storages. A node that loses its last one holds I/O for the path timeout; then it is disconnected
- * from the storage. Held I/O that continues is not an outage (rule `held-io`).
+ * from the storage. All nodes do so if the storage itself fails (rule `held-io`).
  */
 import { pathTimeoutMs, switchesOfStorage } from '../../model/cabling';
 import { formatDuration } from '../../model/duration';
@@ -16,6 +16,7 @@ import { ruleDetails, type RuleId } from '../rules';
 import { record, type Engine } from '../state/engine';
 import { schedule } from '../state/planning';
 import type { LocalMachine, NodeRun, ResourceRun } from '../state/records';
+import { stallOfStorage } from './held-io';
 import { subjectsOfGroup, subjectsOfMachine } from './stalls';
 
 /** Brings `faults.paths` up to date for some nodes and a storage, and lets their users react. */
@@ -76,13 +77,14 @@ function timeOut(engine: Engine, storage: Storage, held: readonly NodeRun[], sin
   const nodes = held.filter(({ node }) => heldPaths.get(pathKey(node.key, storage.key)) === since);
   if (nodes.length === 0) return;
   const from_ms = engine.recorder.log.timeOf(since);
+  engine.infrastructure.lastIoTimeout_ms = engine.now;
   const hasDisks = (local: LocalMachine): boolean => lostLocalDisk(engine, local) === undefined;
   const servedLocals = engine.localMachines.filter(hasDisks);
   for (const { node } of nodes) timedOutPaths.add(pathKey(node.key, storage.key));
   const what = `${nodes.length === 1 ? 'is' : 'are'} disconnected from ${storage.name}`;
   const text = `${namesOf(nodes)} ${what} after ${formatDuration(engine.now - from_ms)} without a path`;
   const disconnect = (): void =>
-    applyPathChanges(engine, keysOf(nodes), storage.key, recordPaths(engine, storage, since, text));
+    applyPathChanges(engine, keysOf(nodes), storage.key, recordPaths(engine, storage, since, text, 'held-io'));
   for (const stall of stallsOfChange(engine, from_ms, disconnect)) stalls.push(stall);
   for (const { run } of servedLocals.filter((local) => !hasDisks(local)))
     stalls.push({ subjects: subjectsOfMachine(engine, run), from_ms, to_ms: engine.now });
@@ -96,8 +98,8 @@ function keysOf(nodes: readonly NodeRun[]): readonly string[] {
   return nodes.map(({ node }) => node.key);
 }
 
-function recordPaths(engine: Engine, { name }: Storage, cause: number, text: string, rule: RuleId = 'held-io'): number {
-  const details = ruleDetails[rule];
+function recordPaths(engine: Engine, { name }: Storage, cause: number, text: string, rule?: RuleId): number {
+  const details = rule && ruleDetails[rule];
   return record(engine, {
     kind: 'storage',
     code: 'paths_changed',
@@ -127,6 +129,26 @@ function holdIo(engine: Engine, storage: Storage, lost: readonly NodeRun[], caus
     for (const { node } of nodes) engine.infrastructure.heldPaths.set(pathKey(node.key, storage.key), event);
     schedule(engine, timeout, { class: 'storage' }, () => timeOut(engine, storage, nodes, event));
   }
+}
+
+/** Lets all nodes hold their I/O for a storage that has failed. Its disks are lost when the first node stops waiting. */
+export function holdIoOfStorage(engine: Engine, storage: Storage, cause: number): void {
+  const { cluster, faults, infrastructure, now: from_ms } = engine;
+  const connected = cluster.nodes.all.filter((node) => reaches(node, storage));
+  // Guests can use a storage to which no host is connected.
+  const timeouts = (connected.length > 0 ? connected : cluster.nodes.all).map((node) => pathTimeoutMs(node, storage));
+  const timeout_ms = timeouts.length > 0 ? Math.min(...timeouts) : 0;
+  const duration = formatDuration(timeout_ms);
+  const since = recordPaths(engine, storage, cause, `I/O to ${storage.name} waits up to ${duration}`, 'held-io');
+  const timeout = schedule(engine, timeout_ms, { class: 'storage' }, () => {
+    infrastructure.stalls.push(stallOfStorage(engine, storage.key, from_ms));
+    infrastructure.lastIoTimeout_ms = engine.now;
+    faults.storages.add(storage.key);
+    const text = `I/O to ${storage.name} fails after ${duration} without an answer`;
+    engine.consequences.storageChanged(engine, recordPaths(engine, storage, since, text, 'held-io'), true);
+  });
+  faults.storageHolds.set(storage.key, { from_ms, timeout });
+  infrastructure.replicasChanged = since;
 }
 
 function resumeIo(engine: Engine, storage: Storage, nodes: readonly NodeRun[], cause: number): void {

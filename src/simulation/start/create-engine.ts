@@ -37,7 +37,10 @@ export interface SharedByClusters {
   readonly queue: TaskQueue;
   readonly recorder: Recorder;
   /** Failed disks, storages, pools, volumes, sources and hosts of shares, which are the same for all clusters. */
-  readonly faults: Pick<Faults, 'disks' | 'storages' | 'pools' | 'volumes' | 'withoutSource' | 'shareHosts'>;
+  readonly faults: Pick<
+    Faults,
+    'disks' | 'storages' | 'storageHolds' | 'pools' | 'volumes' | 'withoutSource' | 'shareHosts'
+  >;
   readonly clock: { now_ms: number };
   readonly consequences: Consequences;
   /** It is the view of a guest cluster, with its own queue and recorder. */
@@ -294,6 +297,7 @@ export function createShared(
     faults: {
       disks: new Set(),
       storages: new Set(),
+      storageHolds: new Map(),
       pools: new Set(),
       volumes: new Set(),
       withoutSource: new Set(),
@@ -320,6 +324,7 @@ function ungroupedDisksOf({ ungroupedDisks, disks }: Structure): readonly Ungrou
 function initialFaults({
   disks,
   storages,
+  storageHolds,
   pools,
   volumes,
   withoutSource,
@@ -328,6 +333,7 @@ function initialFaults({
   return {
     disks,
     storages,
+    storageHolds,
     pools,
     volumes,
     withoutSource,

@@ -74,7 +74,9 @@ export function createInfrastructure(
     disconnectedPaths: new Set(),
     heldPaths: new Map(),
     timedOutPaths: new Set(),
+    lastIoTimeout_ms: undefined,
     stalls: [],
+    ioStalls: new Map(),
     availabilityGroups: new Map(
       availabilityGroups.map((group) => [group, availabilityGroupRun(structure, group, ownerOf(group))]),
     ),

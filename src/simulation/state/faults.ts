@@ -1,15 +1,24 @@
 /** The faults of storage, networks and the witness that exist at one time of a run. */
 import type { SiteLink } from '../../model/links';
+import type { Task } from './planning';
 
 interface FailedLink extends SiteLink {
   /** The key of the site that the action names first. It keeps quorum if either site could. */
   readonly first: string;
 }
 
+/** The time for which the nodes hold their I/O after a storage has failed. */
+interface StorageHold {
+  readonly from_ms: number;
+  readonly timeout: Task;
+}
+
 /** Current faults, by the keys of the elements. */
 export interface Faults {
   readonly disks: Set<string>;
   readonly storages: Set<string>;
+  /** Failed storages for which I/O is or was held. They are only in `storages` after the timeout. */
+  readonly storageHolds: Map<string, StorageHold>;
   /** Pools of Storage Spaces Direct without quorum. */
   readonly pools: Set<string>;
   /** Disks in such pools whose data is not all available. */

@@ -2,7 +2,7 @@
 import type { Connectivity } from '../../model/cabling';
 import type { Adapter, ClusterNode, Replica, Server, Switch } from '../../model/elements';
 import type { EffectivePool } from '../../model/implied/volume';
-import type { Stall } from '../../run/outages';
+import type { IoStall, Stall } from '../../run/outages';
 import type { ReplicaState, Subject } from '../../run/trace';
 import type { GroupPart } from '../structure/groups';
 import type { DiskPart } from '../structure/structure';
@@ -94,8 +94,12 @@ export interface InfrastructureState {
   /** Without a working network, with the event since which I/O is held. */
   readonly heldPaths: Map<string, number>;
   readonly timedOutPaths: Set<string>;
-  /** Periods in which services waited for I/O that failed in the end. */
+  /** When held I/O has last timed out. */
+  lastIoTimeout_ms: number | undefined;
+  /** Periods in which services got no answer. */
   readonly stalls: Stall[];
+  /** Those that last because I/O is held, by the keys of their subjects (resources/held-io.ts). */
+  readonly ioStalls: Map<string, IoStall>;
 
   // Replicas (storage/replication.ts, storage/replicated-disks.ts, groups/availability-groups.ts).
   readonly availabilityGroups: ReadonlyMap<GroupPart, AvailabilityGroupRun>;

@@ -8,6 +8,7 @@ import { lackSiteLink } from '../questions/links';
 import { inContact } from '../questions/networks';
 import { hasPendingMembershipChange, isUp } from '../questions/nodes';
 import { isCopyWorking, nodesOfCopy, reachesCopy, whyNotAutomatic } from '../questions/replicas';
+import { isStorageSilent } from '../questions/storage';
 import { ruleDetails, timings } from '../rules';
 import { record, recordRefusal, type Engine } from '../state/engine';
 import { mayLackData, type ReplicatedDiskRun } from '../state/infrastructure';
@@ -68,7 +69,8 @@ function whyUnavailable(engine: Engine, set: ReplicatedDiskRun): string | undefi
   if (!engine.running) return 'the cluster is not running';
   if (engine.faults.disks.has(set.disk.key)) return 'the disk itself has failed';
   const { destination } = set;
-  return nodesOfCopy(engine, set, destination).length > 0 ? undefined : `no running node can use ${destination.name}`;
+  const canMount = !isStorageSilent(engine, destination.key) && nodesOfCopy(engine, set, destination).length > 0;
+  return canMount ? undefined : `no running node can use ${destination.name}`;
 }
 
 /** Checks whether the group of the disk has moved to a node of the destination, which reverses the direction. */

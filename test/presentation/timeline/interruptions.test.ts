@@ -62,7 +62,8 @@ describe('a phase', () => {
   it.each([
     ['Detected', '20 s', 'The guest cluster SQL loses quorum with 1 of 3 votes.', guests, nodeFails],
     ['Fails', '0 s', 'The witness of SQL is unavailable.', guests, nodeFails],
-    ['Fails', '0 s', '4 VMs are paused, and can resume if the storage returns within 30 min.', crowded, storageFails],
+    ['Fails', '0 s', '4 VMs are paused, and can resume if the storage returns within 30 min.', crowded, '0s fail disk CSV1'],
+    ['Fails', '0 s', '4 VMs wait for storage.', crowded, storageFails],
     ['Moves', '24.6 s', 'Clients have to find the new address of Web.', twoSubnets, '0s fail network LAN'],
     ['Stays down', 'at the end', 'Lab: it was preempted by ERP', crowded, nodeFails],
   ])('“%s %s” says “%s”', (label, when, sentence, text, action) => {

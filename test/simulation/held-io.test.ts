@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest';
+import { inputOfScenario } from '../../src/run/input';
+import type { Run } from '../../src/run/trace';
+import { simulate } from '../../src/simulation/simulate';
+import { clusterOf } from '../support/design';
+import { runOf } from './support';
+
+function machine(name: string, owner: string, folder = 'C:\\ClusterStorage\\Volume1'): string {
+  const vhd = `vhd "${folder}\\${name}.vhdx"`;
+  return `group ${name} { owner = ${owner}  virtual_machine ${name} { memory = 4GB  ${vhd} } }`;
+}
+
+function design(storage: string, services: string, cluster = 'quorum { witness = "\\\\FS\\Witness" }'): string {
+  return `cluster C { version = "2022"  ${cluster} }
+network LAN
+network iSCSI { role = none }
+node A { memory = 64GB }
+node B { memory = 64GB }
+storage SAN { ${storage} }
+disk CSV1 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volume1" }
+${services}`;
+}
+
+const patient = 'kind = iscsi  networks = [iSCSI]  path_timeout = 300s';
+const machines = `${machine('V', 'A')}\n${machine('W', 'B')}`;
+const database = (disk = ''): string => `disk Data { storage = SAN  volume "S:" }
+group SQL { owner = A  physical_disk Data { ${disk} }  generic_service Engine { depends_on = Data } }`;
+const local = 'virtual_machine V { host = A  memory = 4GB  vhd "C:\\ClusterStorage\\Volume1\\V.vhdx" }';
+const onShare = `storage NAS { kind = smb  path_timeout = 300s }
+disk Files { storage = NAS  volume "\\\\NAS\\VMs" }
+${machine('V', 'A', '\\\\NAS\\VMs')}`;
+const balanced = `${machines}\nnlb_cluster Web { members = [V, W] }`;
+const guests = `${machines}
+storage Other { kind = iscsi  path_timeout = 300s }
+disk Data { storage = Other  volume "S:" }
+guest_cluster G { members = [V, W]  group SQL { owner = V  physical_disk Data } }`;
+
+function outagesIn({ outages, unlistedOutages }: Run): string {
+  return [...outages, ...unlistedOutages]
+    .map(({ subject, from_ms, to_ms }) => `${subject.name} ${from_ms / 1000}-${to_ms === null ? '' : to_ms / 1000}`)
+    .sort()
+    .join(', ');
+}
+
+const away = (seconds: number, what = 'storage SAN'): string => `0s fail ${what}; ${seconds}s repair ${what}`;
+const onePath = (seconds: number): string =>
+  `0s disconnect node A from network iSCSI; ${seconds}s connect node A to network iSCSI`;
+
+describe('held I/O', () => {
+  it.each<readonly [string, string, string, string]>([
+    ['a short failure is bridged', design('kind = fibre_channel', machines), away(15), ''],
+    ['a timeout counts from the failure', design('kind = fibre_channel', machines), away(30), 'V 0-30, W 0-30'],
+    ['a stated timeout keeps a disk', design(patient, database()), away(60), ''],
+    ['a longer wait is an outage', design(patient, database()), away(61), 'SQL 0-61'],
+    ['so it is without paths', design(patient, machines), away(180, 'network iSCSI'), 'V 0-180, W 0-180'],
+    ['it continues with the timeout', design(patient, machines), away(400), 'V 0-400, W 0-400'],
+    ['only the node without a path waits', design(patient, machines), onePath(90), 'V 0-90'],
+    ['until its I/O is redirected', design(patient, machines), onePath(900), 'V 0-300'],
+    ['outside any group', design(patient, local), away(90), 'V 0-90'],
+    ['on a file share', design('', onShare), away(90, 'storage NAS'), 'V 0-90'],
+    ['an NLB cluster has another member', design(patient, balanced), onePath(90), 'V 0-90'],
+    ['or none', design(patient, balanced), away(90), 'V 0-90, W 0-90, Web 0-90'],
+    ['the disk of a guest cluster', design('', guests), away(90, 'storage Other'), 'G 0-90, SQL 0-90'],
+    ['the owner of a guest role', design(patient, guests), onePath(90), 'G 0-90, SQL 0-90, V 0-90'],
+    [
+      'no health check comes in time',
+      design('', database('looks_alive_poll_interval = 10m  is_alive_poll_interval = 10m')),
+      away(70),
+      'SQL 0-70',
+    ],
+    ['a pool holds nothing', design('kind = storage_spaces_direct', machines), away(5), 'V 0-5, W 0-5'],
+  ])('%s', (_, text, actions, expected) => {
+    expect(outagesIn(runOf(clusterOf(text), actions.split('; ')))).toBe(expected);
+  });
+
+  it('wins no vote', () => {
+    const witness = `storage Other { path_timeout = 300s }\ndisk Q { storage = Other }\n${machines}`;
+    const cluster = clusterOf(design('', witness, 'quorum { witness = Q }'));
+    const { final } = runOf(cluster, ['0s fail storage Other', '0s fail node A']);
+    expect(final.get('cluster', 'C', 'state')).toBe('stopped');
+  });
+
+  it.each([
+    ['no outage of V', false],
+    ['V serving always', false],
+    ['V serving at 30s', false],
+    ['Engine serving at 30s', false],
+    ['Engine online always', true],
+    ['outage of Engine below 1m', false],
+    ['all services serving always', false],
+    ['V serving at 3m', true],
+  ])('expect %s: %s', (expectation, passed) => {
+    const scenario = `scenario S {\n  expect ${expectation}\n  at 0s fail storage SAN\n  at 2m repair storage SAN\n}`;
+    const cluster = clusterOf(design(patient, `${machines}\n${database()}\n${scenario}`));
+    const verdicts = cluster.scenarios.all.flatMap((stated) => simulate(cluster, inputOfScenario(stated)).verdicts);
+    expect(verdicts.map((verdict) => verdict.passed)).toEqual([passed]);
+  });
+});
