@@ -151,6 +151,8 @@ export interface TraceDetails {
   readonly volumes?: readonly string[];
   /** The nodes in which the next failed drive can stop these volumes. */
   readonly critical_nodes?: readonly string[];
+  /** The nodes whose copies of the volumes that stop are not repaired yet. */
+  readonly unrepaired_nodes?: readonly string[];
   readonly trigger?: string;
   readonly candidates?: readonly Candidate[];
 }

@@ -18,6 +18,8 @@ const temporaryReasons = [
   'retry',
   /** The replica of its disk is taking over. */
   'takeover',
+  /** Enough nodes could form its cluster again, but their cluster services have yet to restart. */
+  'service_restart',
   /** Its storage or network does not answer, and the cluster has yet to notice that. */
   'held_io',
   /** It runs with a new address, and its clients still use the old one. */

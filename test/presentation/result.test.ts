@@ -46,8 +46,20 @@ describe('the result of a run', () => {
     [one, 'at 0s fail node HV-01', 'green', 'VM1 is back after 1 min 27 s', ''],
     [resilient, 'at 0s fail node HV-01', 'green', 'VM1 is back after 5 min 42 s', ''],
     [resilient, 'at 0s fail node HV-01; at 3m repair node HV-01', 'green', 'VM1 is back after 4 min 22 s', ''],
-    [pair(database('')), 'at 0s fail node HV-01', 'green', 'All roles are back after 1 min 40 s', ''],
-    [pair(database(witness)), 'at 0s fail node HV-01', 'green', 'All roles are back after 1 min 38 s', ''],
+    [
+      pair(database('')),
+      'at 0s fail node HV-01',
+      'green',
+      'All roles are back after 1 min 40 s',
+      'DB was interrupted for 1 min 40 s.',
+    ],
+    [
+      pair(database(witness)),
+      'at 0s fail node HV-01',
+      'green',
+      'All roles are back after 1 min 38 s',
+      'DB was interrupted for 13 s.',
+    ],
     [
       pair('nlb_cluster Web { members = [A, B]  minimum = 2 }'),
       'at 0s fail node HV-01',

@@ -24,6 +24,7 @@ export type DownReason =
 
 /** The words of the JSON output for reasons that the engine tells apart further. */
 const outputWords = {
+  service_restart: 'quorum',
   preempted: 'memory',
   no_partner: 'no_network',
   other_processors: 'already_tried',
@@ -40,8 +41,8 @@ function hasOutputWord(why: WaitReason): why is keyof typeof outputWords {
 
 /** Returns the word of the JSON output for a reason. In a run that was cut short, a resource may not be online yet. */
 export function downReasonOf(why: WaitReason): DownReason {
-  if (isTemporary(why)) return 'dependency';
-  return hasOutputWord(why) ? outputWords[why] : why;
+  if (hasOutputWord(why)) return outputWords[why];
+  return isTemporary(why) ? 'dependency' : why;
 }
 
 /** Each reason in a few words, to follow the name of a service. Findings, commands, pages and reports all use these. */

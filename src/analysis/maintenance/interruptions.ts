@@ -154,6 +154,7 @@ export function breakdownsIn(cluster: Cluster, run: Run, steps: readonly HostUpd
 /** The reasons of the engine that are more than the time which a move takes. */
 const reasonsOfWaits: Readonly<Partial<Record<WaitReason, InterruptionReason>>> = {
   quorum: 'quorum',
+  service_restart: 'quorum',
   preempted: 'preempted',
   // The plan stops roles only to free their memory.
   stopped: 'preempted',

@@ -13,6 +13,7 @@ export const commonLabels = {
   unmonitored: 'resiliency period',
   reconnect: 'clients find the new address',
   quorum: 'the cluster has no quorum',
+  service_restart: 'the cluster service waits for its automatic restart',
 } as const satisfies Partial<Record<WaitReason, string>>;
 
 type CommonReason = keyof typeof commonLabels;

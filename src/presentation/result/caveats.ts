@@ -4,7 +4,8 @@ import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import { domainControllersOf } from '../../model/needs/needs';
 import { machinesWithoutHost, lacksHost } from '../../model/unclustered';
-import type { Run } from '../../run/trace';
+import { historyOf } from '../../run/history';
+import type { Run, TraceEvent } from '../../run/trace';
 import { distinct } from '../../util/arrays';
 import { formatSome } from '../../util/text';
 import { reliesOn } from '../timeline/event-facts';
@@ -30,11 +31,22 @@ function describeMissingHosts(cluster: Cluster): readonly string[] {
   ];
 }
 
+/** A dynamic witness has no vote while the nodes have an odd number. */
+function witnessVotesBefore(cluster: Cluster, run: Run, { id, subject }: TraceEvent): number {
+  const { quorum } = cluster.guestClusters.get(subject.cluster?.toLowerCase()) ?? cluster;
+  const state = historyOf(run).at(id - 1);
+  return Number(state.get('witness', quorum?.values.witness?.text ?? '', 'votes', subject.cluster) ?? 0);
+}
+
 /** With the vote of the witness, the nodes that were removed would have kept quorum in place of the others. */
-function describeWitnessRace({ events }: Run): readonly string[] {
-  const losers = events
-    .filter((event) => event.code === 'removed' && reliesOn(event, 'witness-race'))
-    .filter(({ details }) => (details?.present ?? 0) + 1 === details?.needed);
+function describeWitnessRace(cluster: Cluster, run: Run): readonly string[] {
+  const couldHaveWon = (removal: TraceEvent): boolean => {
+    const { present = 0, needed = Infinity } = removal.details ?? {};
+    return present + witnessVotesBefore(cluster, run, removal) >= needed;
+  };
+  const losers = run.events.filter(
+    (event) => event.code === 'removed' && reliesOn(event, 'witness-race') && couldHaveWon(event),
+  );
   if (losers.length === 0) return [];
   const names = formatSome(distinct(losers.map(({ subject }) => subject.name)));
   return [
@@ -43,5 +55,5 @@ function describeWitnessRace({ events }: Run): readonly string[] {
 }
 
 export function caveatsOfRun(cluster: Cluster, run: Run): readonly string[] {
-  return [...describeWitnessRace(run), ...describeLateStarts(run), ...describeMissingHosts(cluster)];
+  return [...describeWitnessRace(cluster, run), ...describeLateStarts(run), ...describeMissingHosts(cluster)];
 }

@@ -23,8 +23,10 @@ import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatSome, paragraph } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
 import { leadWithApplications, recoversApplications, type ResultTexts } from './applications';
+import { describeAvoidable } from './avoidable';
 import { cautionsOfRun, describeFailedExpectations, maxNotes, type Caution } from './cautions';
 import { caveatsOfRun } from './caveats';
+import { describeGuestServices } from './guests';
 import { describeMoved } from './moved';
 import {
   describeAfterOutage,
@@ -299,12 +301,20 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
   const site = runResult(cluster, run).isClusterRunning ? siteKeepingQuorum(cluster, run) : undefined;
   const notes = [
     ...words.notes,
-    ...[...inNotes, ...caveatsOfRun(cluster, run)].map((text): ResultNote => ({ mark: 'amber', text })),
+    ...[...inNotes, ...describeAvoidable(cluster, run), ...caveatsOfRun(cluster, run)].map((text): ResultNote => ({
+      mark: 'amber',
+      text,
+    })),
   ];
   return {
     ...words,
     ...texts,
     notes,
-    sentence: paragraph(excess, site && `Site ${site.name} kept quorum.`, texts.sentence),
+    sentence: paragraph(
+      excess,
+      site && `Site ${site.name} kept quorum.`,
+      texts.sentence,
+      describeGuestServices(cluster, run),
+    ),
   };
 }

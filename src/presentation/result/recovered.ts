@@ -72,7 +72,7 @@ function describeFailovers(cluster: Cluster, run: Run, losses: readonly TraceEve
 }
 
 /** Nobody notices a failure and acts in less time. */
-const shortestReaction_ms = 60_000;
+export const shortestReaction_ms = 60_000;
 
 /** Names the waits before the steps if they are those that a recovery assumes, or too short; otherwise empty. */
 export function describeWaits(cluster: Cluster, { input }: Run, steps: readonly TraceEvent[]): string {

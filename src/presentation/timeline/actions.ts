@@ -59,6 +59,7 @@ export function describeAction(action: TraceEvent): string {
   if (verb) return `${subjectName(subject)} ${verb[0]}${target}`;
   if (formOf(action) === 'force quorum') return `Quorum is forced on ${subject.name}`;
   if (formOf(action) === 'force failover') return `${subject.name} is forced to fail over`;
+  if (formOf(action) === 'heal partition') return 'The partition ends';
   return formOf(action) === 'partition' ? 'The cluster is partitioned' : capitalised(text);
 }
 

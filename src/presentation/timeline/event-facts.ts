@@ -17,6 +17,7 @@ export const phaseOfFact = {
   guestQuorumLost: 'detected',
   witnessLost: 'detected',
   witnessTaken: 'detected',
+  repairUnfinished: 'detected',
   storageLost: 'detected',
   pathsTimedOut: 'detected',
   volumesDestroyed: 'detected',
@@ -114,6 +115,7 @@ const factOfNetwork: FindFact = ({ subject, to }) =>
 const factOfStorage: FindFact = (event, cause) => {
   const { code, to } = event;
   if (to === 'failed') return 'storageLost';
+  if (event.details?.unrepaired_nodes) return 'repairUnfinished';
   if (code === 'postponed') return 'rebuildPostponed';
   if (code === 'rebuilt' || code === 'repaired') return 'poolRepaired';
   const hasHeldIo = cause?.code === 'paths_changed' && cause.time_ms < event.time_ms;
@@ -173,7 +175,14 @@ export function factKindOf({ events }: Pick<Run, 'events'>, event: TraceEvent): 
 }
 
 export type WaitKind =
-  'resiliency' | 'restart' | 'quarantine' | 'takeover' | 'preferredOwner' | 'retryPeriod' | 'poolRepair';
+  | 'resiliency'
+  | 'restart'
+  | 'serviceRestart'
+  | 'quarantine'
+  | 'takeover'
+  | 'preferredOwner'
+  | 'retryPeriod'
+  | 'poolRepair';
 
 /** Returns the wait that an event ends, if it ends one. The cause of the event has begun that wait. */
 export function waitEndedBy({ events }: Pick<Run, 'events'>, event: TraceEvent): WaitKind | undefined {
@@ -182,6 +191,7 @@ export function waitEndedBy({ events }: Pick<Run, 'events'>, event: TraceEvent):
   if (cause.details?.resiliency_period_ms !== undefined) return 'resiliency';
   if (cause.to === 'quarantined') return 'quarantine';
   if (cause.code === 'waits_for_owner' && cause.subject.cluster === undefined) return 'preferredOwner';
+  if (reliesOn(cause, 'service-restart')) return 'serviceRestart';
   if (reliesOn(cause, 'replica-takeover')) return 'takeover';
   if (reliesOn(event, 'retry-series')) return 'retryPeriod';
   const fact = factKindOf({ events }, event);

@@ -217,6 +217,19 @@ const describeRetries: Describe = (facts) => {
   return [retry, `${attempts > 1 ? 'Each attempt' : 'That'} fails on ${where(facts)}`];
 };
 
+const describeSaves: Describe = (facts) => {
+  const saved = say(facts, 'is saved', 'are saved') + onNodes(facts);
+  if (facts[0].reason !== 'low_priority') return saved;
+  return because(saved, `${byNumber(facts, 'its', 'their')} priority is too low for a live migration`);
+};
+
+/** The subject is the node that joins afterwards, or the cluster that forms again. */
+const describeServiceRestarts: Describe = (facts) => {
+  const named = facts.filter(({ subject }) => subject.kind !== 'cluster');
+  const isOfHostCluster = named.length < facts.length;
+  return `The cluster service${isOfHostCluster ? '' : ` of ${who(named)}`} waits for its automatic restart`;
+};
+
 const wordings: Readonly<Record<FactKind, Describe>> = {
   action: describeActions,
   actionRefused: (facts) => formatSome(facts.map(({ event }) => describeRefused(event))),
@@ -245,6 +258,10 @@ const wordings: Readonly<Record<FactKind, Describe>> = {
   witnessBack: (facts) => describeWitnesses(facts, 'is available again'),
   witnessTaken: () => 'Another node takes over the witness',
 
+  repairUnfinished: (facts) => {
+    const nodes = distinct(facts.flatMap(({ event }) => event.details?.unrepaired_nodes ?? []));
+    return `The pool has not finished repairing the data on ${formatSome(nodes)}`;
+  },
   storageLost: (facts) => say(facts, 'is unavailable', 'are unavailable'),
   pathsTimedOut: (facts) => `The requests to ${who(facts)} time out`,
   diskOwner: describeDiskOwners,
@@ -282,7 +299,8 @@ const wordings: Readonly<Record<FactKind, Describe>> = {
   withoutStorage: (facts) => say(facts, 'waits for storage', 'wait for storage'),
   cutOff: (facts) => `${say(facts, 'is', 'are')} cut off from clients`,
   newAddress: (facts) => `Clients have to find the new address of ${who(facts)}`,
-  saved: (facts) => say(facts, 'is saved', 'are saved') + onNodes(facts),
+  saved: describeSaves,
+  terminated: (facts) => say(facts, 'is turned off', 'are turned off'),
   takenOffline: (facts) => say(facts, 'goes offline for its move', 'go offline for their moves'),
   booted: (facts) => say(facts, 'has started', 'have started'),
   restored: (facts) => say(facts, 'is restored', 'are restored') + onNodes(facts),
@@ -293,6 +311,7 @@ const wordings: Readonly<Record<FactKind, Describe>> = {
   resiliency: (facts) =>
     because('The cluster waits', `${who(facts)} may only have lost ${byNumber(facts, 'its', 'their')} network`),
   restart: (facts) => say(facts, 'is starting', 'are starting'),
+  serviceRestart: describeServiceRestarts,
   quarantine: (facts) => say(facts, 'stays in quarantine', 'stay in quarantine'),
   takeover: (facts) => describeReplicas(facts, 'is taking over', 'are taking over'),
   preferredOwner: (facts) => say(facts, 'waits for its preferred owner', 'wait for their preferred owners'),

@@ -3,7 +3,7 @@
 import type { Subject, TraceEvent } from '../../run/trace';
 import type { EventFactKind, WaitKind } from './event-facts';
 
-/** How an outage begins or ends. */
+/** How an outage begins, gets worse or ends. */
 export type OutageFactKind =
   | 'down'
   | 'partlyDown'
@@ -13,6 +13,7 @@ export type OutageFactKind =
   | 'newAddress'
   | 'saved'
   | 'takenOffline'
+  | 'terminated'
   | 'booted'
   | 'restored'
   | 'resumed'

@@ -36,7 +36,8 @@ function waitFacts(cluster: Cluster, run: Run, { first, stop, episode }: Phase):
     const kind = waitEndedBy(run, end);
     const start = eventOf(run.events, end.cause ?? 0);
     if (!kind || !start) return [];
-    return { ...factOf(kind, start), step: stop, subject: kind === 'retryPeriod' ? end.subject : start.subject };
+    const { subject } = kind === 'retryPeriod' || kind === 'serviceRestart' ? end : start;
+    return { ...factOf(kind, start), step: stop, subject };
   });
   // After a failed drive, the phase of that action has the health of the volumes.
   return ends[0]?.code === 'repaired' ? [...waits, ...poolHealth(cluster, run, stop)] : waits;

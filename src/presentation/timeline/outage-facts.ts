@@ -12,21 +12,34 @@ import { memoize } from '../../util/memoize';
 import { applicationsDownAt } from '../result/applications';
 import { factOf, type Fact, type OutageFactKind } from './fact';
 
+function isOpenAt(run: Run, outage: Outage, step: number): boolean {
+  return step < (outage.ended ?? Infinity) && firstStepOfOutage(run, outage) <= step;
+}
+
 /** The outages of a run by the ids of the events in which they begin and end. It includes the roles of guest clusters. */
 export const outageEdges = memoize((run: Run) => {
-  const guestRoles = new Set<string>();
+  const guestsOfRoles = new Map<string, string>();
   for (const { subject } of run.events)
-    if (subject.kind === 'group' && subject.cluster !== undefined) guestRoles.add(subjectKey(subject));
-  const outages = [...run.outages, ...run.unlistedOutages.filter(({ subject }) => guestRoles.has(subjectKey(subject)))];
+    if (subject.kind === 'group' && subject.cluster !== undefined)
+      guestsOfRoles.set(subjectKey(subject), subject.cluster);
+  const ofGuestRoles = run.unlistedOutages.filter(({ subject }) => guestsOfRoles.has(subjectKey(subject)));
+  const byGuest = groupBy(ofGuestRoles, ({ subject }) => guestsOfRoles.get(subjectKey(subject)));
+  // A guest cluster has an outage whenever one of its roles has, even if it keeps quorum.
+  const followsRole = (outage: Outage): boolean =>
+    outage.subject.kind === 'guest_cluster' &&
+    (byGuest.get(outage.subject.name) ?? []).some((own) => isOpenAt(run, own, firstStepOfOutage(run, outage)));
+  const outages = [...run.outages, ...ofGuestRoles];
   return {
-    beginning: groupBy(outages, (outage) => firstStepOfOutage(run, outage)),
+    beginning: groupBy(
+      outages.filter((outage) => !followsRole(outage)),
+      (outage) => firstStepOfOutage(run, outage),
+    ),
     ending: groupBy(outages, ({ ended }) => ended),
   };
 });
 
 export function isAnythingDown(cluster: Cluster, run: Run, step: number): boolean {
-  const isOpen = (outage: Outage): boolean =>
-    step < (outage.ended ?? Infinity) && firstStepOfOutage(run, outage) <= step;
+  const isOpen = (outage: Outage): boolean => isOpenAt(run, outage, step);
   return ofServices(run.outages).some(isOpen) || applicationsDownAt(cluster, run, step).length > 0;
 }
 
@@ -69,15 +82,21 @@ function withoutImplied(cluster: Cluster, facts: readonly Fact[]): readonly Fact
   });
 }
 
-/** Returns the virtual machines that lose their node while they start. Their outages have begun before. */
-function abortedStarts(cluster: Cluster, run: Run, events: readonly TraceEvent[]): readonly Fact[] {
+function kindOfFurtherLoss({ events }: Run, { kind, code, to, cause }: TraceEvent): OutageFactKind | undefined {
+  if (code === 'paused') return 'paused';
+  const origin = kind === 'resource' && to === 'offline' ? eventOf(events, cause ?? 0) : undefined;
+  if (origin?.code === 'lost_power') return 'down';
+  return origin?.kind === 'node' ? 'terminated' : undefined;
+}
+
+/** Returns the virtual machines that are paused or stopped during an outage that has begun before the events. */
+function furtherLosses(cluster: Cluster, run: Run, events: readonly TraceEvent[]): readonly Fact[] {
+  const before = { run, step: (events[0]?.id ?? 1) - 1 };
   return events.flatMap((event) => {
-    const { kind, to, cause } = event;
-    if (kind !== 'resource' || to !== 'offline' || eventOf(run.events, cause ?? 0)?.code !== 'lost_power') return [];
-    const machine = cluster.virtualMachines.get(event.subject.name.toLowerCase());
-    return machine && outageAt({ run, step: (cause ?? 0) - 1 }, machine)
-      ? { ...factOf('down', event), subject: machine }
-      : [];
+    const kind = kindOfFurtherLoss(run, event);
+    const machine = kind && cluster.virtualMachines.get(event.subject.name.toLowerCase());
+    const outage = machine && outageAt(before, machine);
+    return kind && outage && isOpenAt(run, outage, event.id) ? { ...factOf(kind, event), subject: machine } : [];
   });
 }
 
@@ -134,7 +153,7 @@ export function outageFacts(cluster: Cluster, run: Run, events: readonly TraceEv
       .map((outage) => ({ ...factOf(kindOfReturn(run, outage, event), event), subject: outage.subject })),
   );
   return [
-    ...withoutImplied(cluster, [...losses, ...abortedStarts(cluster, run, events)]),
+    ...withoutImplied(cluster, [...losses, ...furtherLosses(cluster, run, events)]),
     ...withoutImplied(cluster, [...returns, ...briefReturns(run, events, returns)]),
     ...applicationFacts(cluster, run, events),
   ];

@@ -63,16 +63,18 @@ interface Draft {
   stop: number;
   /** The time of its latest fact. */
   time_ms: number;
+  /** More than a virtual machine or a workload is back in it. */
+  hasServiceBack: boolean;
 }
 
 /** A shorter wait is not a phase of its own. */
 const minWait_ms = 1000;
 
-/** What happens this soon after a move, such as a further failed health check, belongs to the same phase. */
+/** What happens this soon after a fact of its kind, or after a move, belongs to the same phase. */
 const maxPause_ms = 20_000;
 
-/** A service that is back this much later than the one before it gets a phase of its own. */
-const maxReturnGap_ms = 120_000;
+/** Virtual machines and their workloads share a phase if each has started this soon after the one before it. */
+const maxStartGap_ms = 120_000;
 
 /** These kinds begin a phase in the middle of an instant, after those that are listed for them. */
 const followsAtOnce: Readonly<Partial<Record<PhaseKind, readonly PhaseKind[]>>> = {
@@ -81,6 +83,11 @@ const followsAtOnce: Readonly<Partial<Record<PhaseKind, readonly PhaseKind[]>>> 
   leaves: ['detected', 'rebalances'],
   rebalances: ['action', 'detected', 'changes', 'stops', 'leaves', 'moves', 'retries', 'outcome'],
 };
+
+function bringsServiceBack(run: Run, { id }: TraceEvent): boolean {
+  const ended = outageEdges(run).ending.get(id) ?? [];
+  return ended.some(({ subject }) => subject.kind !== 'virtual_machine' && subject.kind !== 'workload');
+}
 
 /** Collects the phases of one episode, instant by instant. */
 class EpisodeDivider {
@@ -117,6 +124,7 @@ class EpisodeDivider {
       } else if (current.kind === 'changes' && kind !== 'detected') current.kind = kind;
       current.stop = start + instant.length - 1;
       current.time_ms = event.time_ms;
+      current.hasServiceBack ||= bringsServiceBack(this.#run, event);
       if (moveReason !== undefined) this.#moveReasons.add(moveReason);
       if (isOwnerChange(event)) this.#lastArrival = event.id;
     }
@@ -124,7 +132,7 @@ class EpisodeDivider {
 
   #begin(kind: PhaseKind, from: number): Draft {
     const first = this.drafts.length === 0 ? this.#episode.first : from;
-    const draft = { kind, first, stop: first - 1, time_ms: 0 };
+    const draft = { kind, first, stop: first - 1, time_ms: 0, hasServiceBack: false };
     this.drafts.push(draft);
     return draft;
   }
@@ -180,10 +188,13 @@ class EpisodeDivider {
   #continued(kind: PhaseKind, event: TraceEvent, moveReason: string | undefined): Draft | undefined {
     const current = this.drafts.at(-1);
     const isSoon = (draft: Draft): boolean => event.time_ms - draft.time_ms < maxPause_ms;
-    if (kind === 'outcome')
-      return current?.kind === kind && event.time_ms - current.time_ms < maxReturnGap_ms ? current : undefined;
+    if (kind === 'outcome') {
+      if (current?.kind !== kind) return undefined;
+      const maxGap_ms = current.hasServiceBack ? maxPause_ms : maxStartGap_ms;
+      return event.time_ms - current.time_ms < maxGap_ms ? current : undefined;
+    }
     if (kind === 'retries' || kind === 'rebalances') return current?.kind === kind ? current : undefined;
-    if (current?.kind === kind && (kind === 'detected' || (kind !== 'moves' && isSoon(current)))) return current;
+    if (current?.kind === kind && kind !== 'moves' && isSoon(current)) return current;
     if (kind === 'action' || kind === 'stops' || event.code === 'removed') return undefined;
     const moves = this.#latestBeforeOutcome();
     if (moves?.kind !== 'moves') return undefined;

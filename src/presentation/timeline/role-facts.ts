@@ -1,12 +1,13 @@
 /** Reduces the facts about each role in a phase to where it ends, why it went there, and what has failed on the way. */
 
-import { isRebalancing } from '../../analysis/result/moved';
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, type Group } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
 import { historyOf } from '../../run/history';
 import { isPlanned, triggerOf } from '../../run/placements';
 import { causesOf, eventOf, formOf, subjectOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { liveFromPriority } from '../../simulation/rules';
+import { structureOf } from '../../simulation/structure/structure';
 import { groupBy } from '../../util/arrays';
 import { factKindOf, reliesOn } from './event-facts';
 import type { Fact, MoveReason } from './fact';
@@ -24,9 +25,9 @@ function reasonOfMove(run: Run, role: Group, decision: TraceEvent | undefined): 
   if (!decision) return 'planned';
   const trigger = triggerOf(decision);
   if (trigger === 'node failure' || trigger === 'resource failure') return 'failover';
-  if (isRebalancing(run, decision)) return 'balancing';
   if (reliesOn(decision, 'leaves-lost-network')) return 'lost_network';
   const cause = eventOf(run.events, decision.cause ?? 0);
+  if (cause && reliesOn(cause, 'load-balancing')) return 'balancing';
   if (cause?.code === 'follows_volume') return 'follows_volume';
   if (!cause || !isPlanned(decision)) return 'planned';
   const hasOwnerReturned = cause.kind === 'node' && cause.to === 'up' && cause.subject.name === decision.node;
@@ -47,6 +48,14 @@ function completeMove(run: Run, role: Group, fact: Fact, isNew: boolean): Fact {
     reason: isNew || reason === 'failover' ? reason : 'planned',
     isLive: next?.code === 'migration_started' || next?.code === 'migration_queued',
   };
+}
+
+/** Whether a role is saved for a drain, or for its return from one, and its priority rules out a live migration. */
+function isMovedByPriority(cluster: Cluster, { events }: Run, role: Group, save: TraceEvent): boolean {
+  if ((structureOf(cluster).groups.get(role.key)?.priority ?? Infinity) >= liveFromPriority) return false;
+  const decision = causesOf(events, save).find(({ kind }) => kind === 'placement');
+  const order = eventOf(events, decision?.cause ?? 0);
+  return order !== undefined && (order.code === 'draining' || formOf(order) === 'resume node');
 }
 
 /** Whether a decision leaves a role on its node, where it then starts. */
@@ -95,7 +104,8 @@ function reducerOf(cluster: Cluster, run: Run, role: Group, facts: readonly Fact
         return isTakenOffline && departure.reason === 'planned' ? [] : departure;
       }
       case 'saved':
-        return isPreempted ? [] : fact;
+        if (isPreempted) return [];
+        return isMovedByPriority(cluster, run, role, event) ? { ...fact, reason: 'low_priority' } : fact;
       case 'down':
       case 'partlyDown':
         if (isPreempted) return [];

@@ -56,16 +56,33 @@ export const reasonOfObstacle: Readonly<Record<Obstacle['reason'], WaitReason>> 
 
 const starting: Reason = { why: 'starting' };
 
+/** Checks whether enough of some nodes are in contact to form the cluster. */
+function haveMajority(
+  engine: Engine,
+  nodes: readonly NodeRun[],
+  hasWitness: (side: readonly NodeRun[]) => boolean,
+): boolean {
+  const { sides } = divideIntoSides(engine, nodes, (left, right) => inContact(engine, left, right));
+  const tallies = sides.map((side) => tallyOf(engine, side, hasWitness(side)));
+  return tallies.some(({ present, needed }) => present >= needed);
+}
+
+/** Checks whether a stopped cluster only waits until the cluster service starts again on some nodes. */
+function awaitsServiceRestart(engine: Engine): boolean {
+  if (engine.nodeList.every(({ serviceRestart }) => !serviceRestart)) return false;
+  const ready = engine.nodeList.filter((node) => waitsToJoin(node) && !cannotAuthenticate(engine, node));
+  return haveMajority(engine, ready, (side) => canAccessWitness(engine, side));
+}
+
 /** Returns why the cluster does not run. Nodes that have a majority can still lack a domain controller. */
 export function whyStopped(engine: Engine): Reason {
   if (engine.nodeList.length === 0) return { why: 'not_possible_owner' };
   const waiting = engine.nodeList.filter(waitsToJoin);
   const lacksDomain = (node: NodeRun): boolean =>
     lacksDomainForWitness(engine, node) || cannotAuthenticate(engine, node);
-  if (!waiting.some(lacksDomain)) return { why: 'quorum', causes: quorumCauses(engine) };
-  const { sides } = divideIntoSides(engine, waiting, (left, right) => inContact(engine, left, right));
-  const tallies = sides.map((side) => tallyOf(engine, side, canAccessWitness(engine, side, false)));
-  if (tallies.some(({ present, needed }) => present >= needed)) return { why: 'no_domain' };
+  if (awaitsServiceRestart(engine)) return { why: 'service_restart' };
+  if (waiting.some(lacksDomain) && haveMajority(engine, waiting, (side) => canAccessWitness(engine, side, false)))
+    return { why: 'no_domain' };
   return { why: 'quorum', causes: quorumCauses(engine) };
 }
 
@@ -330,6 +347,7 @@ export function whyGuestIsDown(host: Engine, run: GuestRun): Reason | undefined 
       );
   if (noStorage) return noStorage;
   if (!engine.running) {
+    if (awaitsServiceRestart(engine)) return { why: 'service_restart' };
     const { witness } = quorumSetup(engine.cluster);
     const isUnreachable = engine.nodeList.some(({ powered }) => powered) && !canAccessWitness(engine, engine.nodeList);
     const names = witness !== undefined && isUnreachable ? [witness] : undefined;

@@ -162,9 +162,12 @@ function reviewVolumes(engine: Engine, pool: EffectivePool, cause: number): numb
   const text =
     lost.length > 0 ? lossText(engine, pool, lost) : `Pool ${name} can provide ${formatList(volumeNames(back))} again`;
   const subject = subjectOf('storage', name);
-  const isByRacks =
-    lost.some(({ resiliency }) => racksOfVolume(resiliency, pool)) && outdatedServers(engine, pool, lost).length === 0;
-  const details = ruleDetails[isByRacks ? 'pool-racks' : 'repair-first'];
+  const unrepaired = outdatedServers(engine, pool, lost).map((server) => server.name);
+  const isByRacks = lost.some(({ resiliency }) => racksOfVolume(resiliency, pool)) && unrepaired.length === 0;
+  const details = {
+    ...ruleDetails[isByRacks ? 'pool-racks' : 'repair-first'],
+    ...(unrepaired.length > 0 && { unrepaired_nodes: unrepaired }),
+  };
   return record(engine, { kind: 'storage', code: 'volumes_changed', subject, cause, text, details });
 }
 

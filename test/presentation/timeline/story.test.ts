@@ -384,7 +384,7 @@ describe('the load balancer', () => {
 describe('the account of a run', () => {
   it.each([
     ['20m', /^4 min 5\d s$/],
-    ['1m', /^by 5 min 4\d s$/],
+    ['1m', /^4 min 5\d s$/],
   ])('does not give an application the time of a virtual machine that boots for %s', (bootTime, expected) => {
     const cluster = clusterOf(`${headOf({ version: '2022', nodes: 3 })}
       group Fast { owner = HV-01  virtual_machine Fast { memory = 2GB  boot_time = 10s } }
