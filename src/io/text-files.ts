@@ -133,6 +133,7 @@ const reasons: Readonly<Record<string, string>> = {
   EISDIR: 'it is a directory: name a .hacluster file in it',
   EACCES: 'access is denied: check the permissions of the file',
   EPERM: 'access is denied: check the permissions of the file',
+  EBUSY: 'another program uses it: try again later',
   ENOSPC: 'the disk is full: free some space',
   EDQUOT: 'you have reached your disk quota: free some space',
   EFBIG: 'it would be larger than the system allows',

@@ -104,7 +104,7 @@ function prepare({ file, bytes, like = file }: NewContent, warn: (text: string) 
   const own = temporaryPrefix(target);
   const beside = `${own}${randomUUID()}.tmp`;
   const discard = (): void => {
-    removeFile(beside);
+    removeTemporary(beside, unlinkSync);
   };
   try {
     writeTemporary(beside, bytes, statSync(like, { throwIfNoEntry: false }));
@@ -117,7 +117,9 @@ function prepare({ file, bytes, like = file }: NewContent, warn: (text: string) 
   }
   const finish = (): void => {
     try {
-      renameSync(beside, target);
+      retryWhileInUse(() => {
+        renameSync(beside, target);
+      });
     } catch (error) {
       // Windows does not replace a file that another program has open, but may allow writing to it. A file that is mounted by itself is similar.
       if (!status || !isRefusal(error)) throw error;
@@ -216,9 +218,31 @@ function changeOwner(file: string, user: number, group: number): boolean {
   }
 }
 
-/** Some releases of Node.js 24 mishandle non-ASCII paths in `rmSync` on Windows (nodejs/node#61067). */
-function removeFile(file: string): void {
-  if (lstatSync(file, { throwIfNoEntry: false })) unlinkSync(file);
+/** The pauses between attempts, in ms. A virus scanner opens a new file for a moment, and Windows then neither renames nor removes it. */
+const retryPauses = [10, 20, 50, 100, 200, 400, 800];
+
+function retryWhileInUse(change: () => void): void {
+  for (const pause of retryPauses) {
+    try {
+      change();
+      return;
+    } catch (error) {
+      if (!['EACCES', 'EPERM', 'EBUSY'].includes(systemErrorCode(error) ?? '')) throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pause);
+    }
+  }
+  change();
+}
+
+/** Never throws. Some releases of Node.js 24 mishandle non-ASCII paths in `rmSync` on Windows (nodejs/node#61067). */
+function removeTemporary(name: string, remove: (name: string) => void): void {
+  try {
+    retryWhileInUse(() => {
+      if (existsSync(name)) remove(name);
+    });
+  } catch {
+    // A leftover does no harm, and must not hide the result of the write.
+  }
 }
 
 /**
@@ -251,8 +275,8 @@ function overwriteFile(file: string, bytes: Uint8Array, announce: (copy: string)
     }
   } finally {
     if (isWhole) {
-      removeFile(copy);
-      rmdirSync(folder);
+      removeTemporary(copy, unlinkSync);
+      removeTemporary(folder, rmdirSync);
     }
   }
 }
