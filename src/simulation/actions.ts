@@ -145,7 +145,8 @@ const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
 };
 
 function resume(engine: Engine, node: NodeRun, cause: number, { options }: ActionPhrase): void {
-  resumeNode(engine, node, options.includes('failback'), cause);
+  if (options.includes('no_failback')) resumeNode(engine, node, 'none', cause);
+  else resumeNode(engine, node, options.includes('failback') ? 'immediate' : 'policy', cause);
 }
 
 function move(engine: Engine, group: GroupRun, cause: number, phrase: ActionPhrase): void {

@@ -223,7 +223,8 @@ export const consequences: Consequences = {
 
   /** A node that is not paused has joined a running cluster. Follows `memberAdded`. */
   nodeJoined(engine, node, cause) {
-    failBackTo(engine, node, cause);
+    if (!node.joinsWithoutFailback) failBackTo(engine, node, cause);
+    node.joinsWithoutFailback = false;
     balanceAfterJoin(engine, cause);
   },
 

@@ -9,7 +9,26 @@ const groups = ['V', 'L', 'Own'].map((name) =>
   }),
 );
 
+const preferring = [machineGroup({ name: 'P', group: 'preferred_owners = [HV-01, HV-02]  auto_failback = true' })];
+
 const returns: readonly Example[] = [
+  ...[
+    ['', 'at 2h resume node HV-01', 'HV-01'],
+    ['', 'at 2h resume node HV-01 no_failback', 'HV-02'],
+    ['at 1h shutdown node HV-01; at 3h start node HV-01', 'at 2h resume node HV-01 no_failback', 'HV-02'],
+    [
+      'at 1h shutdown node HV-01; at 3h start node HV-01; at 4h restart node HV-01',
+      'at 2h resume node HV-01 no_failback',
+      'HV-01',
+    ],
+  ].map(([others = '', resume = '', owner]) => ({
+    says: `a group with automatic failback ends on ${owner}: ${resume}; ${others}`,
+    design: designOf({ version: '2022', nodes: 2, quorum: share, groups: preferring }),
+    lines: [
+      ...['at 0s drain node HV-01', resume, ...others.split('; ')].filter(Boolean).toSorted(),
+      `expect P online on ${owner}`,
+    ],
+  })),
   {
     says: 'what the drain has moved returns, and nothing else; low priority is saved and restored',
     design: designOf({ version: '2012', nodes: 2, quorum: share, groups }),
@@ -98,8 +117,36 @@ const returns: readonly Example[] = [
   },
 ];
 
+// A shutdown and a boot take less than 5 min. Saving and restoring 24 GB take 5 min each.
+const stops: readonly Example[] = [
+  ['at 0s drain node HV-01', 'saved'],
+  ['at 0s shutdown node HV-01', 'saved'],
+  ['at 0s move group S to HV-02 quick', 'shut down'],
+  ['at 0s stop node HV-01', 'shut down'],
+].map(([action = '', length]) => ({
+  says: `the offline action ${length === 'shut down' ? 'applies' : 'does not apply'}: ${action}`,
+  design: designOf({
+    version: '2022',
+    nodes: 2,
+    quorum: share,
+    groups: [
+      machineGroup({
+        name: 'S',
+        group: 'owner = HV-01  priority = low',
+        machine: 'offline_action = shut_down',
+        memory: '24GB',
+      }),
+    ],
+  }),
+  lines: [
+    action,
+    'expect S online on HV-02',
+    length === 'shut down' ? 'expect outage of S below 5m' : 'expect S owned by HV-01 at 5m',
+  ],
+}));
+
 describe('worked examples of resuming a drained node', () => {
-  it.each(returns)('$says', (example) => {
+  it.each([...returns, ...stops])('$says', (example) => {
     checkExample(example);
   });
 });

@@ -6,7 +6,6 @@ import { isOtherRole, type ClusterNode, type Group, type GuestCluster } from '..
 import { membersOf } from '../../model/guest-clusters';
 import { machinesOf } from '../../model/owners';
 import { hasAvailabilityGroup, storagesOf } from '../../model/replicas';
-import { effectiveOfflineAction } from '../../model/ties';
 import { hasLiveMigration } from '../../model/workgroup';
 import type { TimedAction } from '../../run/input';
 import { candidatesOf } from '../../run/placements';
@@ -185,10 +184,12 @@ export function movesOf(
   const live = new Map<string, number>();
   const stopped = new Map<string, number>();
   const offline = new Map<string, number>();
-  for (const { kind, subject, time_ms, from, to, details } of events) {
+  const saved = new Set<string>();
+  for (const { kind, code, subject, time_ms, from, to, details } of events) {
     const duration = details?.duration_ms;
     if (kind === 'group' && typeof duration === 'number') live.set(subject.name, duration);
     if (kind !== 'resource') continue;
+    if (code === 'saving') saved.add(subject.name);
     if (from === 'online' && !stopped.has(subject.name)) stopped.set(subject.name, time_ms);
     if (to === 'online') offline.set(subject.name, time_ms - (stopped.get(subject.name) ?? time_ms));
   }
@@ -199,7 +200,7 @@ export function movesOf(
     const isStarting = !isOnline(state, machine);
     if (isStarting && state.get('group', group.name, 'state') !== 'pending') return [];
     const ms = isStarting ? 0 : offline.get(machine);
-    const stops = element && effectiveOfflineAction(element) !== 'save' ? 'restarted' : 'saved';
+    const stops = saved.has(machine) ? 'saved' : 'restarted';
     const to = ownerOf(state, group);
     return [{ machine, to, mode: ms === undefined ? 'live' : stops, ms: ms ?? live.get(group.name) ?? 0 }];
   });
@@ -407,7 +408,7 @@ function startAndResume(
   const name = writeName(host.name);
   const start = actionAt(started_ms, `start node ${name}`);
   const resumeAtOnce = (noFailback?: HostUpdate['noFailback']): Pick<HostUpdate, 'resumed_ms' | 'noFailback'> => {
-    const resume = actionAt(booted_ms, `resume node ${name}${noFailback ? '' : ' failback'}`);
+    const resume = actionAt(booted_ms, `resume node ${name} ${noFailback ? 'no_failback' : 'failback'}`);
     run.perform(cluster.profile.drains ? [start, resume] : [start]);
     return { resumed_ms: booted_ms, noFailback };
   };

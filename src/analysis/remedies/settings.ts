@@ -97,24 +97,6 @@ export const processorCompatibility: RemedyKind = ({ cluster, affected }) => {
   );
 };
 
-/** Neither a running nor a saved virtual machine continues on processors of another vendor, but it can start there. */
-export const shutDownToMove: RemedyKind = ({ refusals = [] }) => {
-  const groups = refusals
-    .filter(({ causes }) => causes?.some(({ code }) => code === 'processor_vendor'))
-    .flatMap(({ service }) => present(service.group));
-  const changes = distinct(groups).map((group): Remedy => ({
-    title: `Shut ${group.name} down when a drain moves it`,
-    cost: 'setting',
-    price:
-      'That needs the priority low, with which a role starts last after a failover, and can be preempted. Also set the cluster parameter DefaultMoveType of the virtual machine, so that a drain shuts it down.',
-    edits: [
-      setAttribute(group, 'priority', 'low'),
-      ...machinesOf(group).map((machine) => setAttribute(machine, 'offline_action', 'shut_down')),
-    ],
-  }));
-  return aloneAndTogether('offline_action', changes);
-};
-
 export const liveMovesFirst: RemedyKind = ({ cluster: { settings }, movesHelp }) => {
   if (!settings || !movesHelp) return [];
   return [

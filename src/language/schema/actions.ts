@@ -43,9 +43,9 @@ const forms = [
   { id: 'pause node', pattern: 'pause node NODE', doc: 'The node accepts no more roles.' },
   {
     id: 'resume node',
-    pattern: 'resume node NODE ?failback',
-    doc: 'The node accepts roles again. With `failback`, the roles that its drain has moved away return at once.',
-    optionsSince: { failback: '2012' },
+    pattern: 'resume node NODE ?failback|no_failback',
+    doc: 'The node accepts roles again. With `failback`, the roles that its drain has moved away return at once. With `no_failback`, not even those with auto_failback return.',
+    optionsSince: { failback: '2012', no_failback: '2012' },
   },
   {
     id: 'drain node',

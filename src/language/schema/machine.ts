@@ -174,7 +174,7 @@ export const machineBlocks = {
         words: ['turn_off', 'save', 'shut_down', 'shut_down_forced'],
         default: 'save',
         property: 'OfflineAction',
-        doc: 'What happens to the virtual machine when its resource is taken offline.',
+        doc: 'What happens to the virtual machine when its resource is taken offline. A drain ignores this, and saves a virtual machine that does not move live, unless it has an assigned device.',
         source: sources.virtualMachine,
       },
       shutdown_action: {
@@ -223,7 +223,7 @@ export const machineBlocks = {
         plausible: plausible.delay,
         defaultText: 'depends on offline_action and memory',
         unknownIfAbsent: false,
-        doc: 'Time the virtual machine needs to go offline.',
+        doc: 'Time the virtual machine needs to go offline by its offline_action.',
       },
       boot_time: {
         label: 'Boot time',

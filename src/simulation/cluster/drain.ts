@@ -63,7 +63,7 @@ function isAtRest(group: GroupRun): boolean {
 
 function drainOrder(group: GroupRun, { subject }: NodeRun): MoveOrder {
   const why = `Role ${group.subject.name} moves to another node: ${subject.name} is being drained`;
-  return { target: undefined, mode: modeOf(group), text: why, mayQueue: true };
+  return { target: undefined, mode: modeOf(group), text: why, mayQueue: true, isOfDrain: true };
 }
 
 /** Returns why a drain leaves a group on its owner; undefined if it could move now. */
@@ -149,7 +149,7 @@ export function continueReturns(engine: Engine): void {
     engine.returningGroups.delete(group);
     if (isObsolete) continue;
     const why = `Role ${group.subject.name} returns to ${node.subject.name}, which was drained and has been resumed`;
-    const order: MoveOrder = { target: node, mode: modeOf(group), text: why, mayQueue: true, isFailback: true };
+    const order: MoveOrder = { ...drainOrder(group, node), target: node, text: why, isFailback: true };
     // An automatic failback at the same instant reports why it is not possible.
     const isReported = group.failbackPlanned?.time_ms === engine.now && !mayMove(engine, group, order);
     if (!isReported) moveGroup(engine, group, order, cause);
@@ -176,15 +176,20 @@ export function pauseNode(engine: Engine, node: NodeRun, cause: number): void {
   cancelIncomingMoves(engine, node, setNodeState(engine, node, 'paused', cause, text, { details: { rule } }));
 }
 
-/** Resumes the node: it takes groups again. With `failback`, those that its drain has moved away return at once. */
-export function resumeNode(engine: Engine, node: NodeRun, failback: boolean, cause: number): void {
+/** The values of `Resume-ClusterNode -Failback`: the groups that the drain has moved return, those that allow failback, or none. */
+type ResumeFailback = 'immediate' | 'policy' | 'none';
+
+/** Resumes the node: it takes groups again. */
+export function resumeNode(engine: Engine, node: NodeRun, failback: ResumeFailback, cause: number): void {
   if (!node.paused || node.shuttingDown) {
     refuseOnNode(engine, node, cause, node.paused ? 'is shutting down' : 'is not paused');
     return;
   }
   node.paused = false;
-  if (failback) for (const group of node.drainedGroups) engine.returningGroups.set(group, { node, cause });
+  if (failback === 'immediate')
+    for (const group of node.drainedGroups) engine.returningGroups.set(group, { node, cause });
   if (!isUp(node)) {
+    node.joinsWithoutFailback = failback === 'none';
     const text = `${node.subject.name} accepts roles again when it rejoins the cluster`;
     record(engine, { kind: 'node', code: 'postponed', subject: node.subject, node: node.subject.name, cause, text });
     setMaintenanceMode(engine, node, false, cause);
@@ -199,5 +204,5 @@ export function resumeNode(engine: Engine, node: NodeRun, failback: boolean, cau
   setMaintenanceMode(engine, node, false, event);
   engine.retryWaitingAfter = event;
   noteMembershipChange(engine, event);
-  engine.consequences.nodeAvailable(engine, node, event);
+  if (failback !== 'none') engine.consequences.nodeAvailable(engine, node, event);
 }

@@ -16,7 +16,7 @@ import { addressObstacle, liveObstacle, networkObstacle, suitsProcessors } from 
 import { whyNoPartner, whyNotPrimary, type FailoverMode } from '../questions/replicas';
 import { record, type Engine } from '../state/engine';
 import { cancel } from '../state/planning';
-import { noNodes, type GroupRun, type NodeRun } from '../state/records';
+import { noNodes, type GroupRun, type MoveReason, type NodeRun } from '../state/records';
 import { beginLiveMigration, canMoveLive, hasFreeMigrationSlot, whyNotLive } from './live-migration';
 import { beginMove } from './ownership';
 import { stopWaiting } from './waiting';
@@ -30,6 +30,8 @@ export interface MoveOrder {
   readonly text?: string;
   /** The group fails back by itself, without an order. */
   readonly isFailback?: boolean;
+  /** The move is part of a drain, or of its failback. */
+  readonly isOfDrain?: boolean;
   /** Waits in the queue of live migrations even if an administrator's order would be refused. */
   readonly mayQueue?: boolean;
   /** How an availability group changes its primary; `automatic` by default. */
@@ -194,6 +196,11 @@ export function mayMove(engine: Engine, group: GroupRun, order: MoveOrder): bool
   return !('why' in planMove(engine, group, order));
 }
 
+function reasonOf({ isOfDrain, target }: MoveOrder): MoveReason {
+  if (isOfDrain) return 'drain';
+  return target ? 'order' : 'placement';
+}
+
 /**
  * Moves a group to a named node or the best possible one: live if possible, otherwise by quick migration. A refused
  * move is an event.
@@ -211,5 +218,5 @@ export function moveGroup(engine: Engine, group: GroupRun, order: MoveOrder, cau
   cancel(group.nextPlacement);
   group.tried = noNodes;
   if (live) beginLiveMigration(engine, group, target, event);
-  else beginMove(engine, group, target, event, order.target ? 'order' : 'placement');
+  else beginMove(engine, group, target, event, reasonOf(order));
 }

@@ -1,6 +1,6 @@
 /** A resource comes online, goes offline or fails. What follows a failure is decided in groups/restart-policy.ts. */
 import { formatDuration } from '../../model/duration';
-import { effectiveOfflineAction } from '../../model/ties';
+import { effectiveOfflineAction, hasDevices } from '../../model/ties';
 import { noValue, noWord } from '../../run/current-state';
 import type { EventCode } from '../../run/event-codes';
 import type { Wording } from '../../run/event-log';
@@ -246,11 +246,13 @@ export function startOnline(engine: Engine, resource: ResourceRun, reason?: numb
 
 /**
  * Returns the offline action of a virtual machine; one that is still starting, or is paused without its storage, can
- * be neither saved nor shut down.
+ * be neither saved nor shut down. A drain makes a quick migration, which saves whatever can be saved.
  */
-function offlineActionOf({ part, state, machine }: ResourceRun): OfflineAction | undefined {
-  if (state === 'online_pending' || machine?.paused) return part.machine && 'turn_off';
-  return part.machine && effectiveOfflineAction(part.machine);
+function offlineActionOf({ part, state, machine, group }: ResourceRun): OfflineAction | undefined {
+  if (!part.machine) return undefined;
+  if (state === 'online_pending' || machine?.paused) return 'turn_off';
+  if (group.move?.reason === 'drain' && !hasDevices(part.machine)) return 'save';
+  return effectiveOfflineAction(part.machine);
 }
 
 /**

@@ -99,6 +99,7 @@ function nodeRun(
     isInMaintenanceMode: startsInMaintenanceMode(cluster, node),
     hasServiceCrashed: false,
     drainedGroups: noGroups,
+    joinsWithoutFailback: false,
     migrations: 0,
     migrationsRevision: 0,
     bootEnd: undefined,

@@ -70,6 +70,8 @@ export interface NodeRun extends Load {
   hasServiceCrashed: boolean;
   /** Groups that drains have moved away since it was paused. */
   drainedGroups: readonly GroupRun[];
+  /** It was resumed without failback while it was down. */
+  joinsWithoutFailback: boolean;
 
   // Its groups and memory (placement/).
   readonly groups: OwnedGroups;
@@ -247,10 +249,10 @@ export interface Reservation {
 }
 
 /**
- * Why a group moves: after a resource failure, to a node that was named in an order, or because the cluster selected the node
- * for another reason.
+ * Why a group moves: after a resource failure, to a node that was named in an order, in a drain or its failback, or because the
+ * cluster selected the node for another reason.
  */
-export type MoveReason = 'failure' | 'order' | 'placement';
+export type MoveReason = 'failure' | 'order' | 'drain' | 'placement';
 
 /** A move that is not live: first everything goes offline, then the target takes over. */
 export interface Move {

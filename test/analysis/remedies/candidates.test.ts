@@ -1,11 +1,9 @@
 import { expect, it } from 'vitest';
 import { faultKinds } from '../../../src/model/kinds';
-import { groupInterruptions } from '../../../src/presentation/maintenance/sentences';
 import { checkInTurn } from '../../../src/presentation/remedies/checks';
 import type { OfferSearch } from '../../../src/presentation/remedies/offers';
 import { pageRemedies } from '../../../src/presentation/remedies/pages';
 import { designOf } from '../../support/design';
-import { maintenanceOf } from '../../support/questions';
 import { type FoundRemedy, keptApart, remediesIn, remediesOfScenario } from '../../support/remedies';
 import { sampleOf } from '../../support/sample';
 
@@ -87,14 +85,6 @@ it('offers processor compatibility for a plan whose virtual machine cannot move'
   const text = twoNodes({ a: 'processor_generation = "Ice Lake"', b: 'processor_generation = "Skylake"' });
   const first = firstRemedyIn(pageRemedies(designOf(text), { page: 'maintenance', order: undefined }));
   expect(first).toMatchObject({ title: 'Set processor_compatibility for V', passes: true });
-});
-
-it('offers to shut down a virtual machine that has to move to another processor vendor', () => {
-  const text = twoNodes({ a: 'processor_vendor = amd', b: 'processor_vendor = intel' });
-  const first = firstRemedyIn(pageRemedies(designOf(text), { page: 'maintenance', order: undefined }));
-  expect(first).toMatchObject({ title: 'Shut V down when a drain moves it', passes: true });
-  const { cluster } = designOf(first?.text ?? '');
-  expect(groupInterruptions(cluster, maintenanceOf(cluster).plan)).toMatchObject([{ hasLowPriority: false }]);
 });
 
 it.each([

@@ -202,15 +202,15 @@ guest_cluster G { members = [S1, S2]  quorum { witness = "\\FS\G" }  group R { g
         ['Saving'],
       ],
       [
-        'a restart for one that is shut down to move',
+        'the saving in a drain, whatever the offline action is',
         smallDesign(
           2,
           [],
           'group V { owner = H1  priority = low  virtual_machine V { memory = 4GB  offline_action = shut_down } }',
         ),
         0,
-        ['V (restarted) to H2'],
-        ['saved', 'saves'],
+        ['V (saved) to H2', savedRate],
+        ['restarted'],
       ],
       [
         'no outage for those that move live at the shutdown',
