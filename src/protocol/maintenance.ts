@@ -73,7 +73,7 @@ export interface MaintenanceView {
   readonly questions: readonly QuestionView[];
   /** What goes wrong beside what the verdict says; null if nothing does. */
   readonly obstacles: string | null;
-  /** What to do about volumes that a failed drive would stop; null if there are none. */
+  /** The steps for guests that are left out, and what to do about volumes that a failed drive would stop; null if there are none. */
   readonly advice: string | null;
   /** Says which roles are on another node afterwards; null if none is. */
   readonly displaced: string | null;

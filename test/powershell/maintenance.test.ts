@@ -21,6 +21,17 @@ import { isInstalled, powershell, readText, runScript, writeFiles } from './powe
 interface Lab {
   readonly nodes?: readonly string[];
   readonly groups?: readonly { name: string; owner: string; resource: string; type: string }[];
+  /** The real owners of roles, and those of low priority. */
+  readonly owners?: Readonly<Record<string, string>>;
+  readonly low?: readonly string[];
+  /** With this, the log has what the administrator does in guests, and what their users lose. */
+  readonly guests?: {
+    readonly roles?: readonly { name: string; owner: string }[];
+    readonly nlb?: readonly string[];
+    readonly unclustered?: readonly { name: string; node: string }[];
+    /** A role of the hosts that moves when this answer is first given. */
+    readonly move?: { answer: string; group: string; to: string };
+  };
   readonly states?: Readonly<Record<string, string>>;
   readonly storage?: 'pool' | 'replica';
   /** What is typed first. */
@@ -60,6 +71,19 @@ group S2 { owner = B  priority = ${priority}  virtual_machine S2 { memory = 4GB 
 ${inside}\n`;
 const guestDatabases =
   'guest_cluster SQL { members = [S1, S2]  quorum { witness = "account" }  group Db { availability_group Db { replica S1  replica S2 } } }';
+const guestService =
+  'guest_cluster G { members = [S1, S2]  quorum { witness = "account" }  group R { owner = S1  generic_service Print } }';
+const farm = 'nlb_cluster Web { members = [S1, S2] }';
+const local = `${plain}virtual_machine S1 { host = A  memory = 4GB }\nvirtual_machine S2 { host = B  memory = 4GB }
+${guestDatabases.replace('group Db {', '$& owner = S2 ')}\n`;
+const lateWitness = guests(
+  'low',
+  `virtual_machine FS { host = A  memory = 4GB }
+group P { owner = A  virtual_machine P { memory = 4GB  possible_owners = [A] } }
+${guestService.replace('"account"', '"//FS/G"')}`,
+);
+const swapped = { S1: 'B', S2: 'A' };
+const onlyA = (...answers: readonly string[]): readonly string[] => ['drain', ...answers, 'skip'];
 const odd = 'Büro’; $(throw 1) ]';
 
 function primary(name: string, resource: string, owner: string): Lab {
@@ -115,9 +139,24 @@ const cases: readonly (readonly [name: string, design: string, lab: Lab, log: st
   ['stops if an imported one is missing', `${plain}group G { resource AG { type = "${availabilityGroupType}" } }`, { groups: [] }, '', 'no availability group AG.'],
   ['does not believe in a failover', databases, { forgetsFailover: true, answers: ['skip', 'drain', 'synchronized', 'done', 'done', 'stop'] }, "'skip', 'drain', 'synchronized', 'done', 'done', 'stop'", notTold],
   ['waits for an availability group in guests', guests('medium', guestDatabases), {}, `${updated('A', synchronized)}, ${updated('B', synchronized)}, 'synchronized'`],
-  ['waits for interrupted guests to join first', guests('low', guestDatabases), {}, `${updated('A', failedOver)}, 'up', ${updated('B', failedOver)}, 'up', 'synchronized'`],
-  ['waits for interrupted members of an NLB cluster', guests('low', 'nlb_cluster Web { members = [S1, S2] }'), {}, `${updated('A', "'done', ")}, 'done', 'up', ${updated('B', "'done', ")}, 'done', 'up'`],
+  ['waits for interrupted guests to join first', guests('low', guestDatabases), { guests: {} }, `${updated('A', failedOver)}, 'up', ${updated('B', failedOver)}, 'up', 'synchronized'`],
   ['keeps names as text', databases.replaceAll('Sales', `"${odd}"`).replaceAll(/\bA\b/g, `"A${odd}"`), {}, `${updated('B', synchronized)}, ${updated(`A${odd}`, failedOver)}, 'synchronized'`],
+
+  ['moves roles off the member that a node really runs', guests('low', guestService), { owners: swapped, guests: { roles: [{ name: 'R', owner: 'S2' }] } }, `${updated('A', "'done', R to S1, ")}, 'up', ${updated('B', "'done', R to S2, ")}, 'up'`],
+  ['leaves a role on the member that stays', guests('low', guestService), { owners: swapped, guests: { roles: [{ name: 'R', owner: 'S1' }] } }, `${updated('A', "'done', ")}, 'up', ${updated('B', "'done', R to S2, ")}, 'up'`],
+  ['drains the NLB member that a node really runs', guests('low', farm), { owners: swapped, guests: { nlb: ['S1', 'S2'] } }, `${updated('A', "'done', NLB off in S2, ")}, 'done', NLB on in S2, 'up', ${updated('B', "'done', NLB off in S1, ")}, 'done', NLB on in S1, 'up'`],
+  ['fails over a primary that the last night has left on another member', local, { guests: { roles: [{ name: 'Db', owner: 'S1' }], unclustered: [{ name: 'S1', node: 'A' }, { name: 'S2', node: 'B' }] } }, `'accept', ${updated('A', `'accept', ${failedOver}Db to S2, `)}, 'done', 'up', ${updated('B', `'accept', ${failedOver}Db to S1, `)}, 'done', 'up', 'synchronized'`],
+  ['finds members outside the cluster on other nodes', local, { answers: ['accept', 'skip'], guests: { roles: [{ name: 'Db', owner: 'S1' }], unclustered: [{ name: 'S1', node: 'B' }, { name: 'S2', node: 'A' }] } }, `'accept', 'skip', ${updated('B', `'accept', ${failedOver}Db to S2, `)}, 'done', 'up', 'synchronized'`],
+  ['asks for members that it cannot find', local, { fails: 'Get-VM', answers: ['accept', 'skip', 'drain', 'accept', 'synchronized', 'here', 'elsewhere'], guests: { roles: [{ name: 'Db', owner: 'S1' }] } }, `'accept', 'skip', ${updated('B', "'accept', 'synchronized', 'here', 'elsewhere', 'done', Db to S2, ")}, 'done', 'up', 'synchronized'`],
+  ['leaves members alone that move live', guests('medium', `${guestService}\n${farm}`), { owners: swapped, guests: { roles: [{ name: 'R', owner: 'S2' }], nlb: ['S1', 'S2'] } }, `${updated('A')}, ${updated('B')}`],
+  ['finds a member whose priority has become low', guests('medium', guestService), { low: ['S1'], guests: { roles: [{ name: 'R', owner: 'S1' }] } }, `${updated('A', "'done', R to S2, ")}, 'up', ${updated('B')}`],
+  ['drains no node that has all members', guests('low', farm), { owners: { S2: 'A' }, answers: ['drain', 'check', 'stop'], guests: { nlb: ['S1', 'S2'] } }, "'drain', 'check', 'stop'", notTold],
+  ['continues when one of them has moved', guests('low', farm), { owners: { S2: 'A' }, answers: onlyA('check', 'done', 'updated', 'done', 'up'), guests: { nlb: ['S1', 'S2'], move: { answer: 'check', group: 'S1', to: 'B' } } }, `${updated('A', "'check', 'done', NLB off in S2, ")}, 'done', NLB on in S2, 'up', 'skip'`],
+  ['sees a member that arrives during the steps', guests('low', farm), { answers: ['drain', 'done', 'stop'], guests: { nlb: ['S1', 'S2'], move: { answer: 'done', group: 'S2', to: 'A' } } }, "'drain', 'done', NLB off in S1, 'stop'", notTold],
+  ['asks for every NLB member after an interrupted run', guests('low', farm), { states: { A: 'Paused' }, answers: ['resume', 'done', 'done', 'up', 'skip'] }, "'resume', resume A Immediate, 'done', 'done', 'up', 'skip'"],
+  ['moves a member back after a resume without failback', lateWitness, { owners: swapped, stuck: ['P'], answers: ['accept', 'drain', 'accept', 'done', 'updated', 'done', 'done', 'done', 'up', 'stop'], guests: { unclustered: [{ name: 'FS', node: 'A' }] } }, `'accept', ${updated('A', "'accept', 'done', ", 'NoFailback')}, 'done', 'done', 'done', 'up', 'stop'`, notTold],
+  ['says that an asynchronous replica cannot take over', guests('low', guestDatabases.replace('replica S2', '$& { mode = asynchronous }')), { answers: ['drain', 'synchronized', 'accept', 'stop'] }, "'drain', 'synchronized', 'accept', drain A, 'stop'", notTold],
+  ['prepares a member that 2008 R2 has not moved live', guests('medium', guestService).replace('2022', '2008R2').replaceAll('"account"', '"//F/W"'), { owners: swapped, answers: ['drain', 'done', 'stop'], guests: { roles: [{ name: 'R', owner: 'S2' }] } }, "'drain', 'done', R to S1, stop A, 'stop'", notTold],
 
   ['waits for the repair of a pool', pool, { storage: 'pool' }, repaired],
   ['waits for a pool that is not designed', plain, { storage: 'pool' }, repaired],
@@ -144,7 +183,9 @@ function filesOf(name: string, design: string, lab: Lab): Readonly<Record<string
   const groups = cluster.groups.all.map((group) => {
     const [database] = availabilityResourcesOf(group);
     const type = database ? availabilityGroupType : 'Other';
-    return { name: group.name, owner: group.values.owner?.name, resource: database?.name, type };
+    const owner = lab.owners?.[group.name] ?? group.values.owner?.name;
+    const priority = group.values.priority === 'low' || lab.low?.includes(group.name) ? 1000 : 2000;
+    return { name: group.name, owner, resource: database?.name, type, priority };
   });
   return {
     [`${name}.ps1`]: maintenanceChecklist(cluster, plan, describeObstacles(plan)),
@@ -194,6 +235,11 @@ describe.runIf(isInstalled)('a maintenance checklist', () => {
     expect(resultOf('updates the primary last, after a failover').shown).toContain(
       'Run this in SQL Server on B: ALTER AVAILABILITY GROUP [Sales] FAILOVER;',
     );
+  });
+
+  it('moves back the member that the drain has really moved', () => {
+    const { shown } = resultOf('moves a member back after a resume without failback');
+    expect(shown.match(/has moved \w+ off A/g)).toEqual(['has moved S2 off A']);
   });
 
   it('says how to get a synchronous partner, and not to take the primary offline', () => {

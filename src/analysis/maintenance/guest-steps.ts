@@ -10,6 +10,10 @@ import { eventsSince, ownerOf, perform, risksGuestQuorum, type HostUpdate } from
 
 export type ClusterOfGuests = GuestCluster | NlbCluster;
 
+export function guestsOf({ guestClusters, nlbClusters }: Cluster): readonly ClusterOfGuests[] {
+  return [...guestClusters.all, ...nlbClusters.all];
+}
+
 /** `move_role`: within a guest cluster. `move_member`: to another host. These words are part of the JSON output. */
 export type GuestStep =
   | { readonly action: 'move_role' | 'move_member'; readonly group: Group; readonly to: string }
@@ -22,6 +26,12 @@ export type GuestSteps = Readonly<Record<'before' | 'beforeFailback' | 'after', 
 /** Checks whether a virtual machine is on the host of an update, and does not move live. */
 export function interruptsMachine({ moves, stuck }: HostUpdate, { name }: VirtualMachine): boolean {
   return stuck.includes(name) || moves.some(({ machine, mode }) => machine === name && mode !== 'live');
+}
+
+/** Checks whether a step takes work off a member of this cluster. */
+export function relieves(cluster: Cluster, step: GuestStep, guest: ClusterOfGuests): boolean {
+  if (guest.kind !== 'nlb_cluster') return step.action === 'move_role' && guest.groups.includes(step.group);
+  return step.action === 'drain_nlb_host' && membersOf(cluster, guest).some(({ name }) => name === step.member);
 }
 
 function actionOf(step: Exclude<GuestStep, { action: 'wait_for_witness' }>): string {
@@ -53,7 +63,7 @@ function waitsForGuestWitnesses(events: readonly TraceEvent[]): readonly GuestSt
 
 /** Without a failback, members would gather on the other hosts, and a later drain would interrupt them together. */
 function movesBackOfMembers(cluster: Cluster, run: StepwiseRun, { host, moves }: HostUpdate): readonly GuestStep[] {
-  const groups = [...cluster.guestClusters.all, ...cluster.nlbClusters.all]
+  const groups = guestsOf(cluster)
     .flatMap((guest) => membersOf(cluster, guest))
     .filter(({ name }) => moves.some(({ machine, mode }) => machine === name && mode !== 'live'))
     .flatMap(({ group }) => cluster.groups.get(group) ?? []);

@@ -10,7 +10,7 @@ import { memberOutagesIn } from '../../run/applications';
 import { replicaSubject } from '../../run/subjects';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
 import type { WaitReason } from '../../run/waits';
-import { groupBy } from '../../util/arrays';
+import { distinct, groupBy } from '../../util/arrays';
 import { lossIn, withParts, blamedReason, longestObstacle, lossFor, type Loss } from '../failures/losses';
 import type { DownReason } from '../failures/reasons';
 import { findService, type Service } from '../failures/services';
@@ -54,6 +54,8 @@ export interface PlannedOutage {
   readonly ms: number;
   /** During the maintenance of which hosts, and how long each time. */
   readonly during: readonly { readonly host: string; readonly ms: number }[];
+  /** The hosts during whose maintenance a guest cluster loses quorum. */
+  readonly quorumLostDuring: readonly string[];
   /** Whether it is down until a host that is off is back. */
   readonly waitsForHost: boolean;
   /** Whether it is a domain controller outside the cluster that nothing misses. */
@@ -252,11 +254,13 @@ export function interruptionsIn(
       outage.from_ms < started_ms && (outage.to_ms ?? end_ms) >= booted_ms;
     const loss = outage.to_ms === null ? withParts(cluster, run, lossIn(run, service)) : undefined;
     const obstacle = longestObstacle([outage]);
+    const losesQuorum = why !== 'not_running' && outage.waits.some((wait) => wait.why === 'guest_quorum');
     found.set(key, {
       service,
       why,
       ms: (before?.ms ?? 0) + ms,
       during: [...during, { host, ms: (earlier?.ms ?? 0) + ms }],
+      quorumLostDuring: distinct([...(before?.quorumLostDuring ?? []), ...(losesQuorum ? [host] : [])]),
       waitsForHost: before?.waitsForHost === true || (why !== 'reconnect' && steps.some(spans)),
       isSpareController:
         why === 'stuck' && !loss && isSpareController(cluster, run, service, stepAt(steps, outage.from_ms)),

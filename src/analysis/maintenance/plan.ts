@@ -4,7 +4,7 @@
  */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
-import { membersOf } from '../../model/guest-clusters';
+import { allGroups, membersOf } from '../../model/guest-clusters';
 import { availabilityGroupOf, hasAvailabilityGroup } from '../../model/replicas';
 import { machinesWithoutHost } from '../../model/unclustered';
 import { hasLiveMigration } from '../../model/workgroup';
@@ -22,11 +22,14 @@ import { placementSnapshot, type PlacementSnapshot } from '../placement/snapshot
 import type { Progress } from '../progress';
 import { driveRiskOf, type DriveRisk } from './drive-failure';
 import {
+  guestsOf,
   interruptsMachine,
   performGuestSteps,
   prepareGuests,
+  relieves,
   withWitnessSteps,
   type ClusterOfGuests,
+  type GuestStep,
   type GuestSteps,
 } from './guest-steps';
 import {
@@ -104,9 +107,11 @@ export interface Maintenance {
   readonly breakdowns: readonly Breakdown[];
   /** These hosts stay up with their roles, and have no step. */
   readonly refusedDrains: readonly RefusedDrain[];
+  /** The clusters whose steps would make an outage longer. */
+  readonly leftOutGuests: readonly ClusterOfGuests[];
   /** Services that are down even without any maintenance. */
   readonly downAtRest: readonly Loss[];
-  /** Groups that are on another host at the end than at the start. */
+  /** Groups that are on another host or member at the end than at the start. */
   readonly displaced: readonly { readonly group: string; readonly host: string }[];
   /** Whether the load balancer has moved virtual machines. */
   readonly isBalanced: boolean;
@@ -291,9 +296,9 @@ function shortageOf(
   };
 }
 
-function displacedIn({ groups }: Cluster, start: ClusterState, run: Run): Maintenance['displaced'] {
+function displacedIn(cluster: Cluster, start: ClusterState, run: Run): Maintenance['displaced'] {
   const end = endState(run);
-  return groups.all.flatMap(({ name: group }) => {
+  return allGroups(cluster).flatMap(({ name: group }) => {
     const host = end.get('group', group, 'owner');
     return typeof host === 'string' && host !== start.get('group', group, 'owner') ? [{ group, host }] : [];
   });
@@ -302,7 +307,7 @@ function displacedIn({ groups }: Cluster, start: ClusterState, run: Run): Mainte
 /** The run of a plan, before any second failure is tried. */
 export interface MaintenanceRun extends Pick<
   Maintenance,
-  'isPossible' | 'orderedBy' | 'interrupted' | 'breakdowns' | 'refusedDrains'
+  'isPossible' | 'orderedBy' | 'interrupted' | 'breakdowns' | 'refusedDrains' | 'leftOutGuests'
 > {
   readonly run: Run;
   readonly updates: readonly PlannedUpdate[];
@@ -382,7 +387,7 @@ function* updateHosts(
     run.bounded ||
     interrupted.some(preventsPlan);
   const isPossible = !hasObstacle && blockingNames(updates, interrupted).length === 0;
-  return { isPossible, orderedBy, interrupted, breakdowns, refusedDrains, run, updates };
+  return { isPossible, orderedBy, interrupted, breakdowns, refusedDrains, leftOutGuests: [], run, updates };
 }
 
 /**
@@ -394,7 +399,7 @@ export function* simulateMaintenance(
   request: RunRequest,
   simulator = new FailureSimulator(cluster),
 ): Generator<Progress, MaintenanceRun, undefined> {
-  const allGuests = [...cluster.guestClusters.all, ...cluster.nlbClusters.all];
+  const allGuests = guestsOf(cluster);
   // The steps for guests are derived from the whole run without them.
   const plain = yield* updateHosts(
     cluster,
@@ -405,16 +410,21 @@ export function* simulateMaintenance(
   let guests = allGuests.filter((guest) =>
     membersOf(cluster, guest).some((member) => plain.updates.some((update) => interruptsMachine(update, member))),
   );
+  const proposed: GuestStep[] = [];
+  const leftOutBeside = (kept: readonly ClusterOfGuests[]): readonly ClusterOfGuests[] =>
+    allGuests.filter((guest) => !kept.includes(guest) && proposed.some((step) => relieves(cluster, step, guest)));
   while (guests.length > 0) {
     const prepared = yield* updateHosts(cluster, { ...request, mayEndEarly }, simulator, guests, plain.updates);
     if (mayEndEarly && prepared.updates.some((update) => hasFailedDrain(cluster, update))) break;
+    proposed.push(...prepared.updates.flatMap(({ guestSteps }) => guestSteps.before));
     const longer = subjectsDownLonger(prepared.run, plain.run);
-    if (longer.length === 0 && (prepared.isPossible || !plain.isPossible)) return prepared;
+    if (longer.length === 0 && (prepared.isPossible || !plain.isPossible))
+      return { ...prepared, leftOutGuests: leftOutBeside(guests) };
     const unharmed = guests.filter(({ name }) => !longer.some((subject) => (subject.cluster ?? subject.name) === name));
     if (unharmed.length === guests.length) break;
     guests = unharmed;
   }
-  return plain;
+  return { ...plain, leftOutGuests: leftOutBeside([]) };
 }
 
 /** Plans the maintenance of hosts. The progress counts each host twice: for its step, and for second failures during it. */

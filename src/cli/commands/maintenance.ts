@@ -103,7 +103,9 @@ function report(plan: Maintenance): object {
       kind: one.service.kind,
       name: one.service.name,
       ...outageReport(one),
+      ...(one.quorumLostDuring.length > 0 && { quorum_lost_during: one.quorumLostDuring }),
     })),
+    ...(plan.leftOutGuests.length > 0 && { left_out_guests: plan.leftOutGuests.map(({ name }) => name) }),
     missed_targets: plan.missedRtos.map(({ kind, name, ms, rto_ms }) => ({
       kind,
       name,

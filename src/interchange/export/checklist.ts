@@ -1,4 +1,5 @@
 /** A maintenance plan as a PowerShell script that does the actions of its run, and waits for the administrator between them. */
+import type { ClusterOfGuests } from '../../analysis/maintenance/guest-steps';
 import type { MemoryMove } from '../../analysis/maintenance/memory-moves';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import type { Version } from '../../language/schema/version';
@@ -7,7 +8,16 @@ import { isPool } from '../../model/pools';
 import { availabilityResourcesOf, hasAvailabilityGroup } from '../../model/replicas';
 import { distinct } from '../../util/arrays';
 import { checklistFunctions } from './checklist-functions';
-import { guestInstructions, instructionsBeforeDrain, rejoinInstructions } from './checklist-guests';
+import {
+  controllerInstructions,
+  guestCommandsAfterReturn,
+  guestCommandsAtStart,
+  guestCommandsBeforeDrain,
+  guestDefinitions,
+  manualGuestSteps,
+  quorumWarnings,
+  witnessInstructions,
+} from './checklist-guests';
 import { firstCommands } from './powershell/preamble';
 import { commentText, indented, literal, literals, previewComment, scriptText } from './powershell/text';
 
@@ -104,11 +114,14 @@ function takeDownCommands(cluster: Cluster, plan: Maintenance, step: Maintenance
   const name = literal(host);
   const staying = formatStaying(cluster, step);
   const accept = `A drain cannot move these, and they stop when ${host} shuts down: ${staying}.`;
+  const { drains } = cluster.profile;
+  const guestCommands = guestCommandsBeforeDrain(cluster, step);
   return [
-    ...(staying ? [`Read-Answer ${literal(accept)} 'accept' | Out-Null`] : []),
+    ...confirmations([...(staying ? [accept] : []), ...quorumWarnings(plan, step)], 'accept'),
     `Wait-Failover ${name}${failoverTargets(cluster, step)}`,
     `Confirm-Ready ${name}`,
-    ...confirmations(instructionsBeforeDrain(cluster, plan, step), 'done'),
+    ...confirmations(controllerInstructions(plan, step), 'done'),
+    ...(drains ? guestCommands : []),
     ...(stoppedFirst.length > 0 ? ['# This frees memory for the drain:'] : []),
     ...stoppedFirst.map((group) => `Stop-ClusterGroup -Name ${literal(group.name)} | Out-Host`),
     '$roles = @(Get-OnlineRole)',
@@ -116,10 +129,10 @@ function takeDownCommands(cluster: Cluster, plan: Maintenance, step: Maintenance
       ? ['# Without these live moves, the drain does not find memory for all roles:']
       : []),
     ...step.memoryMoves.map(memoryMoveCommand),
-    ...movedFirst.map(({ group, to }) => moveCommand(group, to)),
-    ...(cluster.profile.drains
+    ...movedFirst.map(({ group, to }) => unlessOnNode(group, to, moveCommand(group, to))),
+    ...(drains
       ? [...drainCommands(step), 'Wait-Role $roles']
-      : [`Stop-ClusterNode -Name ${name} | Out-Host`]),
+      : [...guestCommands, `Stop-ClusterNode -Name ${name} | Out-Host`]),
     ...storageMode(cluster, host, 'Enable'),
     `Wait-Update ${name}`,
   ];
@@ -138,21 +151,21 @@ function bringBackCommands(cluster: Cluster, plan: Maintenance, step: Maintenanc
   const resume = [
     `Wait-Node ${name} 'Paused', 'Up'`,
     ...storageMode(cluster, host, 'Disable'),
-    ...confirmations(guestInstructions(cluster, step.guestSteps.beforeFailback), 'done'),
+    ...confirmations(witnessInstructions(step.guestSteps.beforeFailback), 'done'),
     ...(noFailback ? [`# The roles stay where they are, because ${noFailbackReasons[noFailback]}.`] : []),
     `if ((Get-Node ${name}).State -eq 'Paused') { Resume-ClusterNode -Name ${name} -Failback ${noFailback ? 'NoFailback' : 'Immediate'} | Out-Host }`,
   ];
   return [
     ...(cluster.profile.drains ? resume : [`Start-ClusterNode -Name ${name} | Out-Host`]),
     `Wait-Node ${name} 'Up'`,
-    ...movedFirst.map(({ group }) => moveCommand(group, host)),
+    ...movedFirst.map(({ group }) => unlessOnNode(group, host, moveCommand(group, host))),
     ...offlineMoves.map(({ group, to }) => offlineMoveCommand(group, to)),
     ...started.map((group) => `Start-ClusterGroup -Name ${literal(group)} | Out-Host`),
     'Wait-Role $roles',
     ...step.movesBack.map(memoryMoveCommand),
     ...(staying ? [`Read-Answer ${literal(`Check that these run again: ${staying}.`)} 'done' | Out-Null`] : []),
-    ...confirmations(guestInstructions(cluster, step.guestSteps.after), 'done'),
-    ...confirmations(rejoinInstructions(cluster, plan, step), 'up'),
+    ...confirmations(witnessInstructions(step.guestSteps.after), 'done'),
+    ...guestCommandsAfterReturn(cluster, plan, step),
     'Wait-Check { Get-Problem } -Seconds 60',
   ];
 }
@@ -160,17 +173,21 @@ function bringBackCommands(cluster: Cluster, plan: Maintenance, step: Maintenanc
 function hostCommands(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): readonly string[] {
   const host = commentText(step.host);
   if (cluster.version === '2008') {
+    const { before, after } = manualGuestSteps(cluster, plan, step);
     return [
-      ...instructionsBeforeDrain(cluster, plan, step),
+      ...quorumWarnings(plan, step),
+      ...controllerInstructions(plan, step),
+      ...before,
       `Move the groups off ${step.host}, install the updates, and restart it.`,
-      ...guestInstructions(cluster, step.guestSteps.after),
-      ...rejoinInstructions(cluster, plan, step),
+      ...witnessInstructions(step.guestSteps.after),
+      ...after,
     ].map((instruction) => `# ${commentText(instruction)}`);
   }
   return [
     '',
     `# ${host}`,
     `$answer = Read-Step ${literal(step.host)}`,
+    ...guestCommandsAtStart(cluster),
     ...block("if ($answer -eq 'drain')", takeDownCommands(cluster, plan, step)),
     ...block("if ($answer -in 'drain', 'resume')", bringBackCommands(cluster, plan, step)),
   ];
@@ -180,6 +197,12 @@ function hostCommands(cluster: Cluster, plan: Maintenance, step: MaintenanceStep
 export function outageHeadline({ isCutOff, refusedDrains }: Maintenance): string {
   if (refusedDrains.length > 0) return 'This plan cannot be carried out';
   return `This plan ${isCutOff ? 'may have' : 'has'} an outage`;
+}
+
+/** Says which steps a plan leaves out for a guest cluster or NLB cluster. */
+export function describeLeftOutGuest({ kind, name }: ClusterOfGuests): string {
+  const steps = kind === 'nlb_cluster' ? `drain the members of ${name}` : `move the roles of ${name} to other members`;
+  return `The plan does not first ${steps}, because that would make an outage longer.`;
 }
 
 /** The commands before the first host. They change nothing. */
@@ -195,6 +218,7 @@ function openingCommands(cluster: Cluster, plan: Maintenance, obstacles: readonl
     "$PSDefaultParameterValues = @{ '*:ErrorAction' = 'Stop' }",
     ...needed.map((cmdlet) => `Get-Command ${cmdlet} | Out-Null`),
     'Confirm-Design',
+    ...plan.leftOutGuests.map((guest) => `Write-Host ${literal(describeLeftOutGuest(guest))}`),
     ...(withoutPartner ? [`Write-Host ${literal(advice)}`] : []),
     ...(obstacles.length > 0 ? [`Read-Answer ${literal(outage)} 'accept' | Out-Null`] : []),
     '$roles = @()',
@@ -225,6 +249,7 @@ export function maintenanceChecklist(cluster: Cluster, plan: Maintenance, obstac
     ...block('&', [
       ...block('$steps =', commands),
       ...checklistFunctions(cluster),
+      ...guestDefinitions(cluster, plan),
       '',
       `try { & $steps } catch { Write-Warning ${literal(stopped)}; throw }`,
     ]),

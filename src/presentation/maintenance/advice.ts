@@ -1,7 +1,7 @@
 /** The warnings of a maintenance plan, and its advice on the resiliency of volumes. */
 import type { DriveRisk } from '../../analysis/maintenance/drive-failure';
 import type { Maintenance } from '../../analysis/maintenance/plan';
-import { outageHeadline } from '../../interchange/export/checklist';
+import { describeLeftOutGuest, outageHeadline } from '../../interchange/export/checklist';
 import { formatCriticalNodes } from '../../model/pool-copies';
 import { distinct } from '../../util/arrays';
 import { formatSome } from '../../util/text';
@@ -22,6 +22,11 @@ export function describeResiliencyAdvice({ steps }: Maintenance): string | undef
     ? 'nested resiliency (nested_two_way_mirror, from Windows Server 2019 on)'
     : 'at least three copies';
   return `To survive a failed drive during maintenance, create ${volumes} with ${resiliency}. That takes more space.`;
+}
+
+/** Names the steps for guests that a plan leaves out; undefined if there are none. */
+export function describeLeftOutGuests({ leftOutGuests }: Maintenance): string | undefined {
+  return leftOutGuests.length > 0 ? leftOutGuests.map(describeLeftOutGuest).join(' ') : undefined;
 }
 
 /** Returns why a plan has an outage, as sentences without a period. */

@@ -12,7 +12,7 @@ import { countOf, paragraph } from '../../util/text';
 import { namingIgnoredValues } from '../ignored-values';
 import { pageVerdictWithQuestions } from '../questions/verdict';
 import { settingLinks } from '../settings';
-import { describeDriveRisk, describeResiliencyAdvice } from './advice';
+import { describeDriveRisk, describeLeftOutGuests, describeResiliencyAdvice } from './advice';
 import { afterApplications, formatMissedRtos } from './applications';
 import { describePlanCauses } from './causes';
 import { describeGuestSteps } from './guest-steps';
@@ -176,7 +176,7 @@ export function maintenanceView(
     ),
     questions,
     obstacles: obstacles.length > 0 ? `${obstacles.join('. ')}.` : null,
-    advice: describeResiliencyAdvice(plan) ?? null,
+    advice: paragraph(describeLeftOutGuests(plan), describeResiliencyAdvice(plan)) || null,
     displaced: describeDisplaced(plan) ?? null,
     catchUp: catchUpLabel(cluster, 'repair'),
     assumptions: maintenanceAssumptions(cluster, plan),

@@ -23,9 +23,8 @@ import type { Network } from '../../model/elements';
 import { formatMemory, mbPerGb, runningMb } from '../../model/memory';
 import { carriesHeartbeats } from '../../model/networks';
 import { isPool } from '../../model/pools';
-import { processorDifference } from '../../model/processors';
 import { namesWithSeveralAddresses } from '../../model/reconnect';
-import { availabilityGroupOf } from '../../model/replicas';
+import { availabilityGroupOf, hasAvailabilityGroup } from '../../model/replicas';
 import { isStated } from '../../model/stated';
 import { changingSubnet } from '../../model/subnet-changes';
 import { hasDevices } from '../../model/ties';
@@ -63,8 +62,8 @@ function about(names: readonly string[], one: string, many: string): readonly st
   return distinct.length === 0 ? [] : [`${formatSome(distinct)} ${distinct.length === 1 ? one : many}`];
 }
 
-function losesGuestQuorum({ cause }: PlannedOutage): boolean {
-  return cause?.exactWhy === 'guest_quorum';
+function losesGuestQuorum({ quorumLostDuring }: PlannedOutage): boolean {
+  return quorumLostDuring.length > 0;
 }
 
 /** Returns what makes a plan impossible, the gravest first, as sentences without a period. */
@@ -161,13 +160,6 @@ function describePriority(priority: string): string {
   return `With priority = ${priority}, a drain takes a virtual machine offline to move it. With priority = medium, it moves live.`;
 }
 
-/** Checks whether a virtual machine has to leave a node whose processor vendor no other node has. */
-function changesVendor({ nodes }: Cluster, { during }: PlannedOutage): boolean {
-  return during
-    .flatMap(({ host }) => nodes.get(host.toLowerCase()) ?? [])
-    .some((host) => nodes.all.every((node) => node === host || processorDifference(host, node) === 'manufacturer'));
-}
-
 /** Checks whether a drain saves a virtual machine only because of its priority. */
 export function isSavedForPriority(cluster: Cluster, interruption: PlannedOutage): boolean {
   const { why, service } = interruption;
@@ -176,7 +168,6 @@ export function isSavedForPriority(cluster: Cluster, interruption: PlannedOutage
     why === 'saved' &&
     cluster.profile.drains &&
     hasLiveMigration(cluster) &&
-    !changesVendor(cluster, interruption) &&
     (priority === 'low' || priority === 'no_auto_start')
   );
 }
@@ -204,8 +195,6 @@ export function explanationOf(cluster: Cluster, alike: readonly [PlannedOutage, 
     return 'Without a domain, live migration needs Windows Server 2025. A virtual machine goes offline to move.';
   if (why === 'saved' && !cluster.profile.drains)
     return 'This release cannot drain a node: roles that do not move live go offline, move, and come online again.';
-  if (why === 'saved' && changesVendor(cluster, interruption))
-    return 'A virtual machine cannot move live to processors of another vendor: it goes offline to move.';
   if (!isSavedForPriority(cluster, interruption)) return explanations[why];
   return describePriority(service.group?.values.priority ?? 'low');
 }
@@ -266,7 +255,8 @@ function describeInterruptedCount(plan: Maintenance, machine: MachineWord): stri
   );
   const longest = formatSeconds([...sums.values()].reduce((one, other) => Math.max(one, other)));
   const length = sums.size === 1 ? `is interrupted for ${longest}` : `are interrupted for up to ${longest}`;
-  return `${services} ${length}.`;
+  const withoutQuorum = plan.interrupted.filter(losesGuestQuorum).map(({ service }) => service.name);
+  return `${[`${services} ${length}`, ...about(withoutQuorum, 'loses quorum', 'lose quorum')].join('. ')}.`;
 }
 
 /** Says what a possible plan interrupts. Its run has no virtual machine without a host. */
@@ -326,7 +316,7 @@ function formatLiveRate(cluster: Cluster): string {
   return formatRate((timings.liveRate * migrationSpeed(cluster)) / megabitsPerGigabit / (1 + timings.liveRecopyShare));
 }
 
-const savedRate = `Saving and restoring take ${formatRate(timings.saveRate / 2)}, unless offline_action or offline_time is set.`;
+const savedRate = `Saving and restoring take ${formatRate(timings.saveRate / 2)}, unless offline_time is set and offline_action is save.`;
 
 /** Returns `saving A and restoring B take 3 min`. */
 export function describeSaving({ saved, restored, ms }: SaveTime): string {
@@ -451,13 +441,20 @@ export function describeDisplaced({ displaced, isBalanced, steps }: Maintenance)
   const rest = displaced.length - shown.length;
   const all = rest > 0 ? [...shown, `${formatCount(rest, 'other role')} on another node`] : shown;
   const untested = `moving ${displaced.length === 1 ? 'it' : 'them'} back was not simulated, and can cause an outage`;
-  const failedOver = new Set(steps.flatMap(({ failovers }) => failovers.map(({ group }) => group)));
+  const guestRoles = steps
+    .flatMap(({ guestSteps }) => guestSteps.before)
+    .flatMap((step) => (step.action === 'move_role' ? step.group : []));
+  const failedOver = new Set([
+    ...steps.flatMap(({ failovers }) => failovers.map(({ group }) => group)),
+    ...guestRoles.filter(hasAvailabilityGroup).map(({ name }) => name),
+  ]);
   const warning = displaced.some(({ group }) => failedOver.has(group))
     ? ' Move availability groups only in SQL Server.'
     : '';
   // A role that could not be drained, or was preempted, does not return with the failback.
   const isOnlyBalanced =
     isBalanced &&
+    displaced.every(({ host }) => steps.some((step) => step.host === host)) &&
     steps.every(({ noFailback, atShutdown, preempted }) => !noFailback && atShutdown.length + preempted.length === 0);
   return `Afterwards ${formatList(all)}: ${isOnlyBalanced ? 'the load balancer moves virtual machines too' : untested}.${warning}`;
 }

@@ -21,7 +21,7 @@ import {
   type Printout,
 } from '../printout';
 import { questionLines } from '../questions/verdict';
-import { describeResiliencyAdvice } from './advice';
+import { describeLeftOutGuests, describeResiliencyAdvice } from './advice';
 import { afterApplications, formatMissedRtos } from './applications';
 import { describePlanCauses } from './causes';
 import { describeGuestSteps } from './guest-steps';
@@ -190,6 +190,7 @@ export function maintenanceText(
     ...plan.steps.flatMap((step) => stepLines(plan, step)),
     plan.steps.some(({ returned_ms, to_ms }) => to_ms > returned_ms) &&
       `The next node must wait for the ${catchUpLabel(cluster, 'storage repair')}.`,
+    describeLeftOutGuests(plan),
     ...(plan.isPossible ? [] : riskLines(plan)),
     describeResiliencyAdvice(plan),
     ...groupInterruptions(cluster, plan).flatMap(interruptedLines),

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { planMaintenance, type Maintenance } from '../../../src/analysis/maintenance/plan';
 import { maintenanceChecklist } from '../../../src/interchange/export/checklist';
-import { stepLines } from '../../../src/presentation/maintenance/text';
+import { maintenanceView } from '../../../src/presentation/maintenance/plan';
+import { describeDisplaced } from '../../../src/presentation/maintenance/sentences';
+import { maintenanceText, stepLines } from '../../../src/presentation/maintenance/text';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
 
@@ -57,6 +59,25 @@ describe('the steps for guests', () => {
     expect(outages).toMatchObject([{ service: { name: 'G' }, why: 'moved', ms: 8000 }]);
   });
 
+  // prettier-ignore
+  it.each([
+    ['The plan does not first move the roles of G to other members', saved.replace('= 2GB', '= 256MB') + guest('generic_service S { online_time = 2m }') + nlb],
+    ['G loses quorum', `${saved}group V3 { owner = A  priority = low  virtual_machine V3 }\n${guest('generic_service S', '').replace('V2]', 'V2, V3]')}`],
+    ['G loses quorum', saved + guest('generic_service S', 'version = "2008R2"')],
+  ])('are explained in the text, on the page and in the checklist: %s', (sentence, text) => {
+    const cluster = clusterOf(text);
+    const plan = planOf(text);
+    expect(JSON.stringify(maintenanceText(cluster, plan))).toContain(sentence);
+    expect(JSON.stringify(maintenanceView(cluster, plan))).toContain(sentence);
+    expect(maintenanceChecklist(cluster, plan, [])).toContain(sentence);
+  });
+
+  it('say where they leave a role', () => {
+    expect(describeDisplaced(planOf(saved + database.replace('owner = V1', 'owner = V2')))).toMatch(
+      /^Afterwards R is on V1: .* only in SQL Server/,
+    );
+  });
+
   it.each([
     ['cluster.exe group "R" /moveto:"V2"', old + service],
     ['cluster.exe group "R" /moveto:"V1"', saved + service.replace('quorum', 'version = "2008"  quorum')],
@@ -64,6 +85,8 @@ describe('the steps for guests', () => {
     ['ALTER AVAILABILITY GROUP [Db] FAILOVER;', saved + database],
     ['nlb.exe drainstop', saved + nlb],
     ['nlb.exe start', old + nlb],
+    ['run nlb.exe stop.', saved + nlb],
+    ['run nlb.exe stop.', old + nlb],
   ])('are in the checklist: %s', (command, text) => {
     expect(maintenanceChecklist(clusterOf(text), planOf(text), [])).toContain(command);
   });

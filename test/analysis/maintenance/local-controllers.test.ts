@@ -69,7 +69,7 @@ it.each([
   const checklist = maintenanceChecklist(cluster, maintenanceOf(cluster).plan, []);
   expect(checklist).toContain('Check that a domain controller that is not on A serves.');
   expect(checklist).toContain('Wait until the witness of the guest cluster G is online.');
-  expect(checklist).toContain('Wait until all nodes of these clusters in virtual machines are up: G.');
+  expect(checklist).toContain('Wait until all nodes and witnesses of these clusters in virtual machines are up');
 });
 
 it('the checklist waits for a guest witness before the failback interrupts a member', () => {

@@ -133,7 +133,7 @@ describe('completion offers', () => {
     ['what follows a list', 'at 0s partition [HostA] ¦', ['from']],
     ['an optional word', 'at 0s fail resource VM1 ¦', ['permanently', 'on']],
     ['the nodes that can be shut down', 'at 0s shutdown node ¦', ['HostA', 'Host B']],
-    ['whether groups return to a node', 'at 0s resume node HostA ¦', ['failback']],
+    ['whether groups return to a node', 'at 0s resume node HostA ¦', ['failback', 'no_failback']],
     ['nothing behind a whole action', 'at 0s fail node HostA ¦', []],
     ['what follows a subject that is owned', 'expect LUN1 owned ¦', ['by']],
     ['what follows a state', 'expect VM1 online ¦', ['on', 'within', 'at', 'always']],
