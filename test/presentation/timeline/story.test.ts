@@ -143,7 +143,7 @@ describe('the phases of a run', () => {
     ['guests', '0s fail node HV-01', 'Fails, Detected, In guests, Partly back, Waits, Fails over, Available', 'online', 'All roles are back after …'],
     ['unswitched', '0s fail network LAN, 0s fail resource VM1, 1h fail witness', '2 actions, Starts, Not tested, Witness fails', 'warning', 'VM1 is down for at least …; not all is tested'],
     ['lab', '0s fail witness', 'Fails', 'online', 'No outage'],
-    ['lab', '0s fail storage Array', 'Fails, Stays down', 'failed', '4 VMs stay down'],
+    ['lab', '0s fail storage Array', 'Fails, Detected, Stays down', 'failed', '4 VMs stay down'],
     ['lab', '0s move group WEB-01 to LAB-03 live', 'WEB-01 is moved, No outage', 'online', 'No outage'],
     ['lab', '0s drain node LAB-02', 'LAB-02 is drained, Moves, Available', 'online', 'BUILD-01 is back after …'],
   ];
