@@ -123,6 +123,10 @@ export const sources = {
     title: 'Tuning Failover Cluster Network Thresholds',
     url: `${blog}/tuning-failover-cluster-network-thresholds/ba-p/371834`,
   },
+  heartbeatLimits: {
+    title: 'HADR configuration best practices (SQL Server on Azure VMs)',
+    url: `${learn}/azure/azure-sql/virtual-machines/windows/hadr-cluster-best-practices`,
+  },
   liveMigration: { title: 'Move-ClusterVirtualMachineRole', url: `${cmdlets}/move-clustervirtualmachinerole` },
   loadBalancing: { title: 'Virtual machine load balancing', url: `${clustering}/vm-load-balancing-overview` },
   processorCompatibility: {

@@ -75,11 +75,13 @@ function thresholdOf(cluster: Cluster, name: 'same_subnet_threshold' | 'cross_su
   return settings?.values[name] ?? atVersion(byVersion, version);
 }
 
+export type HeartbeatScope = 'same_subnet' | 'cross_subnet' | 'cross_site';
+
 /**
  * Returns which heartbeat settings apply between two nodes: from 2016 on the cross-site settings if their sites differ;
  * otherwise the same-subnet settings if they share a cluster network, else the cross-subnet settings.
  */
-export function heartbeatScope(cluster: Cluster, left: ClusterNode, right: ClusterNode) {
+export function heartbeatScope(cluster: Cluster, left: ClusterNode, right: ClusterNode): HeartbeatScope {
   if (isAtLeast(cluster.version, firstWithSiteHeartbeats) && areInDifferentSites(cluster, left, right))
     return 'cross_site';
   return sharesSubnet(cluster, left, right) ? 'same_subnet' : 'cross_subnet';

@@ -19,6 +19,11 @@ export interface MachineLimits {
   readonly disks: number;
 }
 
+/** The attributes that say how many heartbeats a node can miss, beginning with that for the farthest nodes. */
+export const heartbeatThresholds = ['cross_site_threshold', 'cross_subnet_threshold', 'same_subnet_threshold'] as const;
+
+export type HeartbeatThreshold = (typeof heartbeatThresholds)[number];
+
 /**
  * Features, limits and behavior of a Windows Server release. All values are in the table below, each with its source.
  * Rules and simulation must not contain such values of their own.
@@ -35,6 +40,8 @@ export interface VersionProfile {
   readonly maximumPoolServers: number | undefined;
   /** Maximums by generation of the virtual machine; undefined if the release does not support the generation. */
   readonly machineLimits: { readonly 1: MachineLimits; readonly 2: MachineLimits | undefined };
+  /** The thresholds whose maximum is below that of the language. */
+  readonly maximumThresholds: Readonly<Partial<Record<HeartbeatThreshold, number>>>;
   /** Whether Storage Spaces Direct can mirror a volume across two racks. */
   readonly rackAwarePools: boolean;
   /** Whether a drain puts the drives of the node into maintenance mode, in which a pool does not write to them. */
@@ -109,6 +116,10 @@ const profileTable: { readonly [K in keyof ProfileValues]: SourcedValue<ProfileV
     values: { '2008': 192, '2008R2': 384, '2012': 1024 },
   },
   maximumPoolServers: { source: sources.storageSpacesDirect, values: { '2008': undefined, '2016': 16 } },
+  maximumThresholds: {
+    source: sources.heartbeatLimits,
+    values: { '2008': { same_subnet_threshold: 10, cross_subnet_threshold: 20 }, '2012': {} },
+  },
   rackAwarePools: { source: sources.campusCluster, values: { '2008': false, '2025': true } },
   poolMaintenanceMode: { source: sources.poolMaintenance, values: { '2008': false, '2022': true } },
   usesAllAdaptersInSubnet: { source: sources.multiAdapterNetworks, values: { '2008': false, '2016': true } },
@@ -188,6 +199,7 @@ function profileOf(version: Version): VersionProfile {
     maximumMachines: atVersion(profileTable.maximumMachines.values, version),
     maximumMachinesOnNode: atVersion(profileTable.maximumMachinesOnNode.values, version),
     maximumPoolServers: atVersion(profileTable.maximumPoolServers.values, version),
+    maximumThresholds: atVersion(profileTable.maximumThresholds.values, version),
     rackAwarePools: atVersion(profileTable.rackAwarePools.values, version),
     poolMaintenanceMode: atVersion(profileTable.poolMaintenanceMode.values, version),
     usesAllAdaptersInSubnet: atVersion(profileTable.usesAllAdaptersInSubnet.values, version),
@@ -218,6 +230,13 @@ function profileOf(version: Version): VersionProfile {
 /** Returns the first release that supports a quorum model. */
 export function firstWithModel(model: QuorumModel): Version {
   return versions.find((version) => profileFor(version).quorumModels.includes(model)) ?? versions[0];
+}
+
+/** Returns the maximum of a release for an attribute of a cluster; undefined unless the value exceeds it. */
+export function exceededMaximum(version: Version, attribute: string, value: unknown): number | undefined {
+  const threshold = heartbeatThresholds.find((name) => name === attribute);
+  const maximum = threshold && profileFor(version).maximumThresholds[threshold];
+  return maximum !== undefined && Number(value) > maximum ? maximum : undefined;
 }
 
 export const profiles: ReadonlyMap<Version, VersionProfile> = new Map(

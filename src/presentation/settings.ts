@@ -4,7 +4,7 @@ import { locatorOf } from '../interchange/diagnostics';
 import type { Design } from '../model/design';
 import { allKinds, labelOfKind } from '../model/kinds';
 import type { SettingLink } from '../protocol/pages';
-import type { Setting } from '../run/causes';
+import { settingAttributes, type Setting } from '../run/causes';
 import { distinct, groupBy } from '../util/arrays';
 import { formatList } from '../util/text';
 
@@ -37,7 +37,7 @@ export function settingLinks(settings: readonly Setting[]): readonly (Setting & 
 
 export function settingOfLink({ kind, name, attribute }: Omit<SettingLink, 'label'>): Setting | undefined {
   const known = allKinds.find((own) => own === kind);
-  return known && { kind: known, name, attribute };
+  return known && { kind: known, name, attribute: settingAttributes.find((own) => own === attribute) };
 }
 
 /** Returns `See resiliency of CSV1 (line 9).`, for a terminal in place of links; nothing without a line. */

@@ -19,7 +19,7 @@ export interface RemedyView {
   readonly then: string;
   /** The mark of that headline. */
   readonly mark: 'green' | 'amber' | 'red' | 'none';
-  /** What improves, if the headline stays the same. It is shown instead of `then`. */
+  /** What improves, if the headline does not show it. It is shown instead of `then`. */
   readonly gain?: string | undefined;
   /** Whom it helps if that is not all, and its price; can be empty. */
   readonly remark: string;

@@ -44,6 +44,8 @@ export interface ResultView {
   readonly links?: readonly { readonly label: string; readonly uri: string; readonly line: number }[];
   /** An administrator has stepped in. */
   readonly isRecovered: boolean;
+  /** The run meets its RTO, so remedies are only searched on request. */
+  readonly meetsTarget?: boolean;
   readonly expectations: readonly ExpectationRow[];
   /** The nodes that were rejected for the role that stays down or waited longest; null if there is none. */
   readonly wait: { readonly title: string; readonly candidates: readonly CandidateRow[] } | null;

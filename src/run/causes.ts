@@ -2,11 +2,67 @@
 import type { ElementKind } from '../model/kinds';
 import { isSameList } from '../util/arrays';
 
+/** The attributes that a reason or a part of a downtime can name. Saved simulations contain these words. */
+export const settingAttributes = [
+  'assigned_devices',
+  'boot_time',
+  'cluster_enforced_anti_affinity',
+  'cross_site_delay',
+  'cross_site_threshold',
+  'cross_subnet_delay',
+  'cross_subnet_threshold',
+  'destination',
+  'domain_controllers',
+  'failover_mode',
+  'failover_threshold',
+  'features',
+  'host',
+  'interval',
+  'looks_alive_poll_interval',
+  'memory',
+  'minimum',
+  'mode',
+  'monitored',
+  'mttr',
+  'networks',
+  'node_weight',
+  'nodes',
+  'offline_time',
+  'online_time',
+  'path_timeout',
+  'possible_owners',
+  'priority',
+  'processor_generation',
+  'processor_vendor',
+  'processors',
+  'reaction_time',
+  'reconnect_time',
+  'regroup_time',
+  'repair_time',
+  'resiliency',
+  'resiliency_default_period',
+  'resiliency_period',
+  'restore_speed',
+  'retry_period_on_failure',
+  'same_subnet_delay',
+  'same_subnet_threshold',
+  'site',
+  'starts_after',
+  'state',
+  'switches',
+  'virtual_switches',
+  'virtual_tpm',
+  'witness',
+  'witness_site',
+] as const;
+
+export type SettingAttribute = (typeof settingAttributes)[number];
+
 /** An element, or one of its attributes. A `witness` has the name of its cluster or guest cluster. */
 export interface Setting {
   readonly kind: ElementKind;
   readonly name: string;
-  readonly attribute?: string | undefined;
+  readonly attribute?: SettingAttribute | undefined;
 }
 
 /** Why some nodes do not take a role, each with the reason that it counts as. */

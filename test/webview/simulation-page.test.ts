@@ -200,6 +200,20 @@ group Mail { owner = A  generic_service Store }`;
     expect(await textsOf(page, '.remedies.best b')).toEqual(['Use a file share witness on another server']);
   });
 
+  it('only searches remedies on request if the run meets its RTO', async () => {
+    const withTier = `cluster C { version = "2022"  quorum { witness = "account" } }
+node A { memory = 64GB }
+node B { memory = 64GB }
+tier Gold { rto = 1h }
+group V { owner = A  tier = Gold  virtual_machine V { memory = 1GB } }`;
+    const page = await open(withTier, { faults: ['0s fail node A'] });
+    while (await next(page));
+    await button(page, 'What Would Shorten It?').waitFor();
+    expect(await page.locator('.remedies').count()).toBe(0);
+    await button(page, 'What Would Shorten It?').click();
+    await page.locator('.remedies.best li').waitFor();
+  });
+
   it('lists the only event of a run', async () => {
     const page = await open(rightCables, { faults: ['0s disconnect node H3 from storage Array'] });
     await button(page, 'Show the Event').click();

@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import type { RemedyList } from '../../src/protocol/remedies';
 import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
 import { RemedyRows } from '../shared/Remedies';
@@ -23,10 +24,21 @@ function staysDown({ view }: RunState): boolean {
   return view?.phases.at(-1)?.state === 'failed';
 }
 
-function mayHaveRemedies(run: RunState): boolean {
-  if (staysDown(run) || run.view?.phases.at(-1)?.state === 'warning') return true;
-  return run.view?.rows.some(({ hasOutage }) => hasOutage) === true;
+function isGreen(run: RunState): boolean {
+  return !staysDown(run) && run.view?.phases.at(-1)?.state !== 'warning';
 }
+
+function mayHaveRemedies(run: RunState): boolean {
+  return !isGreen(run) || run.view?.rows.some(({ hasOutage }) => hasOutage) === true;
+}
+
+/** A green run that meets its RTO only gets remedies on request. Only its result says whether it does. */
+function wantsRemedies(run: RunState): boolean {
+  if (!mayHaveRemedies(run)) return false;
+  return !isGreen(run) || run.remedies !== undefined || (run.result !== undefined && !run.result.meetsTarget);
+}
+
+const noRemedies: RemedyList = { remedies: [], state: 'done', note: '' };
 
 /** The result of a longer run would delay the first steps. */
 const maxEventsForEarlyResult = 2000;
@@ -48,11 +60,11 @@ export function useResultOfRun(run: RunState, isResult: boolean, send: SendFromP
 export function useRemediesOfRun(run: RunState, isResult: boolean, send: SendFromPanel): readonly ShownRemedy[] {
   const { currentStep, remedies } = run;
   const isOutdated = currentStep.outdated === true;
-  const needsRemedies = mayHaveRemedies(run) && remedies?.state !== 'done' && (isResult || !isOutdated);
+  const needsRemedies = wantsRemedies(run) && remedies?.state !== 'done' && (isResult || !isOutdated);
   useEffect(() => {
     if (needsRemedies) send({ type: 'remedies', isIdle: !isResult });
   }, [currentStep.run, needsRemedies, isResult]);
-  return useShownRemedies(remedies, isOutdated, isResult);
+  return useShownRemedies(remedies ?? (run.result?.meetsTarget ? noRemedies : undefined), isOutdated, isResult);
 }
 
 function Changes({
@@ -130,8 +142,13 @@ export function ResultSummary({ run, remedies, send }: RunProps): VNode {
           <LinkButton onClick={() => send({ type: 'place', uri, line })}>{`Go to ${label}`}</LinkButton>
         </p>
       ))}
-      {(remedies.some(({ isFact }) => !isFact) || mayHaveRemedies(run)) && (
+      {(remedies.some(({ isFact }) => !isFact) || wantsRemedies(run)) && (
         <BestRemedy run={run} remedies={remedies} send={send} />
+      )}
+      {run.result?.meetsTarget && !wantsRemedies(run) && (
+        <p>
+          <LinkButton onClick={() => send({ type: 'remedies', isIdle: false })}>What Would Shorten It?</LinkButton>
+        </p>
       )}
     </div>
   );

@@ -6,11 +6,14 @@ import { isSqlServer, type Group, type GuestCluster, type Resource } from '../..
 import { findGroup, guestModel, guestOf } from '../../model/guest-clusters';
 import { detectionTime, heartbeatBetween, heartbeatScope } from '../../model/heartbeats';
 import { collectionOfKind } from '../../model/kinds';
-import type { Setting } from '../../run/causes';
+import { hasLiveMigration } from '../../model/workgroup';
+import { machinesOf } from '../../model/owners';
+import { listedOutagesOf } from '../../run/applications';
+import type { Setting, SettingAttribute } from '../../run/causes';
 import type { EventCode } from '../../run/event-codes';
 import { historyOf } from '../../run/history';
 import { locationOfSubject } from '../../run/subjects';
-import { eventOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { actionBehind, eventOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { isTemporary, type TemporaryReason } from '../../run/waits';
 import { timings, type RuleId } from '../../simulation/rules';
 import { distinct, present } from '../../util/arrays';
@@ -81,6 +84,31 @@ export function usesSavedState({ member, wait, events }: PeriodInRun): boolean {
   return events.some(({ code, subject }) => subject.name === member.name && codes.includes(code));
 }
 
+/** Returns the decisions by which a drain, or the return after it, has stopped a role that would otherwise move live. */
+export function movesStoppedByPriority(cluster: Cluster, { events }: Run, role: Group): readonly TraceEvent[] {
+  const machines = machinesOf(role);
+  const couldMoveLive =
+    hasLiveMigration(cluster) &&
+    machines.length > 0 &&
+    machines.every(({ values }) => !values.assigned_devices?.length);
+  if (role.values.priority !== 'low' || !couldMoveLive) return [];
+  const followsDrain = ({ cause }: TraceEvent): boolean => eventOf(events, cause ?? 0)?.code === 'draining';
+  const followsResume = ({ id }: TraceEvent): boolean =>
+    actionBehind(events, id)?.action?.phrase.form === 'resume node';
+  return events
+    .filter(({ code, subject }) => code === 'placed' && subject.name === role.name)
+    .filter((decision) => followsDrain(decision) || followsResume(decision));
+}
+
+/** A virtual machine that only stops for its low priority has that to blame, and not the time that it takes. */
+function priorityOfMove({ cluster, run, member, from_ms }: PeriodInRun): Setting | undefined {
+  const [role] = rolesOf(cluster, member);
+  const moves = role ? movesStoppedByPriority(cluster, run, role) : [];
+  if (!role || moves.length === 0) return undefined;
+  const outage = listedOutagesOf(run, member).findLast((own) => own.from_ms <= from_ms);
+  return moves.some(({ time_ms }) => time_ms === outage?.from_ms) ? settingOf(role, 'priority') : undefined;
+}
+
 const nearestFirst = ['same_subnet', 'cross_subnet', 'cross_site'];
 
 /** The pair of nodes with the fastest heartbeat notices a loss first. */
@@ -136,7 +164,7 @@ function resiliencySetting(cluster: Cluster, role: Group | undefined): Setting {
     : settingOf(role, 'resiliency_period');
 }
 
-function settingOfResource({ name }: Pick<Resource, 'name'>, attribute: string): Setting {
+function settingOfResource({ name }: Pick<Resource, 'name'>, attribute: SettingAttribute): Setting {
   return { kind: 'resource', name, attribute };
 }
 
@@ -144,7 +172,8 @@ function settingOfResource({ name }: Pick<Resource, 'name'>, attribute: string):
 function startSettings(period: PeriodInRun): readonly Setting[] {
   const { cluster, member } = period;
   if (member.kind === 'workload') return [settingOf(member, 'online_time')];
-  if (member.kind === 'virtual_machine' && usesSavedState(period)) return [settingOf(member, 'memory')];
+  if (member.kind === 'virtual_machine' && usesSavedState(period))
+    return [priorityOfMove(period) ?? settingOf(member, 'memory')];
   const started = resourcesReaching(period, 'online');
   const databases = started.filter(isSqlServer);
   const [slowest] = [...databases, ...started].sort(
@@ -179,7 +208,7 @@ function stopSettings(period: PeriodInRun): readonly Setting[] {
   const stopped = resourcesReaching(period, 'offline');
   if (member.kind === 'virtual_machine' && stopped.includes(member)) {
     const isCalculated = member.values.offline_time === undefined && usesSavedState(period);
-    return [settingOf(member, isCalculated ? 'memory' : 'offline_time')];
+    return [priorityOfMove(period) ?? settingOf(member, isCalculated ? 'memory' : 'offline_time')];
   }
   const [slowest] = stopped.toSorted(
     (left, right) => (right.values.offline_time ?? 0) - (left.values.offline_time ?? 0),
@@ -233,13 +262,27 @@ function bootSettings({ cluster, run, events, to_ms }: PeriodInRun): readonly Se
   return [];
 }
 
-function obstacleSettings({ cluster, member, wait }: PeriodInRun): readonly Setting[] {
+/** If a volume stopped while its pool was still repairing data, the repair time is to blame instead of its resiliency. */
+function unfinishedRepair({ cluster, run, from_ms }: PeriodInRun, blamed: Setting): Setting | undefined {
+  if (blamed.attribute !== 'resiliency') return undefined;
+  const pool = cluster.storages.get(cluster.disks.get(blamed.name.toLowerCase())?.values.storage?.key);
+  const ofPool = run.events.filter(
+    ({ subject, time_ms }) => subject.kind === 'storage' && subject.name === pool?.name && time_ms <= from_ms,
+  );
+  const isUnfinished = (start: TraceEvent): boolean =>
+    start.code === 'repairing' &&
+    !ofPool.some(({ code, node, id }) => code === 'repaired' && node === start.node && id > start.id);
+  return pool && ofPool.some(isUnfinished) ? settingOf(pool, 'repair_time') : undefined;
+}
+
+function obstacleSettings(period: PeriodInRun): readonly Setting[] {
+  const { cluster, member, wait } = period;
   if (member.kind === 'workload' && wait?.why === 'failed' && !member.values.monitored)
     return [settingOf(member, 'monitored')];
   const service = serviceOfMember(cluster, member);
   if (!service || !wait) return [];
   const ofCauses = settingsBehind([lossFor(member.kind === 'group' ? { ...service, group: member } : service, wait)]);
-  if (ofCauses.length > 0) return ofCauses;
+  if (ofCauses.length > 0) return ofCauses.map((setting) => unfinishedRepair(period, setting) ?? setting);
   if (wait.why === 'preempted' && service.group) return [settingOf(service.group, 'priority')];
   if (wait.why === 'memory' && service.machine) return [settingOf(service.machine, 'memory')];
   return member.kind === 'nlb_cluster' ? [settingOf(member, 'minimum')] : [];

@@ -5,7 +5,7 @@ import type { Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { collectionOfKind, kindsWithState, namespaces } from '../../model/kinds';
 import { isStated } from '../../model/stated';
-import type { Setting } from '../../run/causes';
+import type { Setting, SettingAttribute } from '../../run/causes';
 import { declaredSubjects, type DeclaredSubject } from '../../run/subjects';
 import { unique } from '../../util/arrays';
 
@@ -14,7 +14,7 @@ export type Cite = (settings: readonly Setting[]) => string;
 
 export const withoutLines: Cite = () => '';
 
-export function settingOf({ kind, name }: Pick<Setting, 'kind' | 'name'>, attribute: string): Setting {
+export function settingOf({ kind, name }: Pick<Setting, 'kind' | 'name'>, attribute: SettingAttribute): Setting {
   return { kind, name, attribute };
 }
 

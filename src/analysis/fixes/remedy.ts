@@ -24,6 +24,8 @@ export interface Remedy {
   readonly edits: readonly Edit[];
   /** Capacity and the quick fix begin with it too. */
   readonly isFirstAnswer?: boolean;
+  /** It is due whatever its side effects are, so these are named but do not put it last. */
+  readonly isEssential?: boolean;
   /** Cheaper changes leave a place in the list for this one. */
   readonly keepsPlace?: boolean;
   /** Set if the change has parts, of which some may not be needed. */
@@ -31,13 +33,14 @@ export interface Remedy {
 }
 
 /** What users read about a change. */
-export type RemedyLabel = Pick<Remedy, 'title' | 'price'>;
+export type RemedyLabel = Pick<Remedy, 'title' | 'price' | 'isEssential'>;
 
 /** Returns the label of two changes that are made together. Every title begins with a verb. */
 export function joinLabels(first: RemedyLabel, second: RemedyLabel): RemedyLabel {
   return {
     title: `${first.title}, and ${second.title.replace(/^./, (letter) => letter.toLowerCase())}`,
     price: joinPrices([first, second]),
+    isEssential: first.isEssential === true || second.isEssential === true,
   };
 }
 

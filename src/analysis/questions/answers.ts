@@ -36,7 +36,8 @@ function stateForAll(design: Design, { guess: { attribute }, elements }: OpenGue
     [nodes.all, virtualMachines.all].some((all) => all.length === elements.length && all[0] === elements[0]) &&
     !elements.some((element) => isAssumed(element, attribute));
   return [...groupBy(elements, ({ declaration }) => declaration.file).values()].flatMap((ofFile) => {
-    const inDefaults = isForAll && ofFile.length > 1 ? addDefault(design, ofFile[0], attribute, written) : undefined;
+    const inDefaults =
+      isForAll && ofFile.length > 1 ? addDefault(design, ofFile[0], { [attribute]: written }) : undefined;
     return inDefaults ?? ofFile.flatMap((element) => stateValue(element, attribute, written));
   });
 }

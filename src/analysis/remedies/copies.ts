@@ -43,7 +43,7 @@ import { figureNames, largestOf, type SomeResults } from '../targets/misses';
 import type { TargetResult } from '../targets/targets';
 import { formatHolders } from '../targets/wording';
 import type { RemedyKind } from '../fixes/context';
-import type { Remedy } from '../fixes/remedy';
+import { joinLabels, type Remedy } from '../fixes/remedy';
 
 const { m, h, d } = durationUnits;
 
@@ -355,10 +355,41 @@ function changesOfCopies(design: Design, results: SomeResults): readonly Remedy[
   ];
 }
 
+/** Puts what has no copy into a backup that exists, and gives a replica only to the services of the other causes. */
+function backupsBeforeReplicas(design: Design, results: SomeResults): readonly Remedy[] {
+  const { cluster } = design;
+  const fitsBackup = ({ status, targets }: TargetResult, backup: Copy): boolean =>
+    status === 'unrecoverable' && intervalOf(cluster, backup) <= targets.rpo_ms;
+  const backup = cluster.backups.all.find((copy) => results.some((result) => fitsBackup(result, copy)));
+  if (!backup) return [];
+  const byFit = groupBy(results, (result) => fitsBackup(result, backup));
+  const forBackup = byFit.get(true);
+  const forReplica = byFit.get(false);
+  if (!forBackup || !forReplica) return [];
+  const replicated = servicesBehind(cluster, forReplica);
+  const backedUp = servicesBehind(cluster, forBackup).filter((owner) => !replicated.includes(owner));
+  const [first] = extendedCopy(design, backup, backedUp, Infinity);
+  if (!first || first.edits.length === 0) return [];
+  const rpo_ms = Math.min(...forReplica.map(({ targets }) => targets.rpo_ms));
+  const replicas = [
+    ...cluster.replications.all.flatMap((copy) => extendedCopy(design, copy, replicated, rpo_ms)),
+    ...newCopy(design, 'replication', replicated, rpo_ms),
+  ];
+  return replicas
+    .filter(({ edits }) => edits.length > 0)
+    .map((second) => ({ ...second, ...joinLabels(first, second), edits: [...first.edits, ...second.edits] }));
+}
+
 /** The changes for all causes of one scope together can pass where those for one cause only help. */
 export const betterCopies: RemedyKind = ({ design, missed = [] }) => {
   const byScope = groupBy(missed.flat(), ({ scope }) => scope).values();
-  return [...missed, ...byScope].flatMap((results) => changesOfCopies(design, results));
+  return [
+    ...missed.flatMap((results) => changesOfCopies(design, results)),
+    ...[...byScope].flatMap((results) => [
+      ...backupsBeforeReplicas(design, results),
+      ...changesOfCopies(design, results),
+    ]),
+  ];
 };
 
 export const fasterRecovery: RemedyKind = ({ cluster, missed = [] }) =>

@@ -1,26 +1,32 @@
 /** Remedies for a short loss of contact that has removed a node: higher heartbeat thresholds. */
 import { withValues } from '../../checks/edits/new-blocks';
 import { attributeIn } from '../../checks/edits/text';
-import { clusterBlocks } from '../../language/schema/cluster';
+import { writeDuration } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { ClusterSettings, GuestCluster } from '../../model/elements';
 import { guestModel } from '../../model/guest-clusters';
-import { detectionTime, type Heartbeat, heartbeatBetween, heartbeatScope } from '../../model/heartbeats';
+import {
+  detectionTime,
+  type Heartbeat,
+  heartbeatBetween,
+  type HeartbeatScope,
+  heartbeatScope,
+} from '../../model/heartbeats';
+import { exceededMaximum, type HeartbeatThreshold, heartbeatThresholds } from '../../model/profile';
 import type { EventCode } from '../../run/event-codes';
 import { formOf, type TraceEvent } from '../../run/trace';
-import { present, unique } from '../../util/arrays';
+import { groupBy, present, unique } from '../../util/arrays';
 import { formatList } from '../../util/text';
 import type { RemedyKind } from '../fixes/context';
 import { aloneAndTogether, type Remedy } from '../fixes/remedy';
 
-/** The longest default of any release. No remedy stays below it. */
-const longestDefault = { threshold: 20, ms: 20_000 };
+/** The longest default of any release, and the most that Microsoft recommends. */
+const thresholds = [20, 40];
 
-const thresholds = [longestDefault.threshold, 40, 60, 90, clusterBlocks.cluster.attributes.same_subnet_threshold.max];
-
-/** A threshold is raised together with those before it, because distant nodes should be allowed no less than near ones. */
-const farthestFirst = ['cross_site_threshold', 'cross_subnet_threshold', 'same_subnet_threshold'] as const;
+/** The default time between two heartbeats, and what Microsoft recommends where a threshold cannot be raised enough. */
+const usualDelay_ms = 1000;
+const longDelay_ms = 2000;
 
 const formsRestoringContact: ReadonlySet<string> = new Set([
   'rejoin node',
@@ -49,7 +55,7 @@ function losesMember(events: readonly TraceEvent[], guest?: GuestCluster): boole
 }
 
 interface UsedHeartbeat extends Heartbeat {
-  readonly setting: (typeof farthestFirst)[number];
+  readonly scope: HeartbeatScope;
 }
 
 function heartbeatsIn(cluster: Cluster): readonly UsedHeartbeat[] {
@@ -57,32 +63,70 @@ function heartbeatsIn(cluster: Cluster): readonly UsedHeartbeat[] {
   const ofPairs = nodes.flatMap((node, index) =>
     nodes.slice(index + 1).map((other): UsedHeartbeat => ({
       ...heartbeatBetween(cluster, node, other),
-      setting: `${heartbeatScope(cluster, node, other)}_threshold`,
+      scope: heartbeatScope(cluster, node, other),
     })),
   );
-  return unique(ofPairs, ({ setting }) => setting);
+  return unique(ofPairs, ({ scope }) => scope);
 }
 
-/** Returns the ways to allow `threshold` missed heartbeats, beginning with the one that concerns the fewest nodes. */
-function raiseTo(threshold: number, cluster: Cluster, element: ClusterSettings | GuestCluster): readonly Remedy[] {
-  const lower = heartbeatsIn(cluster).filter((heartbeat) => heartbeat.threshold < threshold);
-  const isUsed = (name: string): boolean => lower.some(({ setting }) => setting === name);
-  const settings = farthestFirst.filter(
-    (name) => isUsed(name) || (attributeIn(element.block, name) && Number(cluster.settings?.values[name]) < threshold),
-  );
-  return settings.filter(isUsed).flatMap((nearest): readonly Remedy[] => {
-    const raised = settings.slice(0, settings.indexOf(nearest) + 1);
-    const changed = lower.filter(({ setting }) => raised.includes(setting));
-    if (changed.some(({ delay }) => detectionTime({ delay, threshold }) < longestDefault.ms)) return [];
-    const later_ms = Math.max(...changed.map((old) => detectionTime({ ...old, threshold }) - detectionTime(old)));
-    const whose = element.kind === 'guest_cluster' ? ` of ${element.name}` : '';
+/** A new value of an attribute, as the design and as a title write it. */
+interface RaisedValue {
+  readonly attribute: string;
+  readonly written: string;
+  readonly shown: string;
+}
+
+interface RaisedScope {
+  readonly values: readonly RaisedValue[];
+  /** How much later a crash is noticed; undefined if no pair of nodes has this scope. */
+  readonly later_ms?: number;
+}
+
+function thresholdValue(attribute: HeartbeatThreshold, threshold: number): RaisedValue {
+  return { attribute, written: String(threshold), shown: String(threshold) };
+}
+
+/** If the threshold of the release does not give the time that `wanted` heartbeats usually take, the delay grows too. */
+function raisedHeartbeat(old: UsedHeartbeat, allowed: number, wanted: number): RaisedScope {
+  const threshold = Math.max(old.threshold, allowed);
+  const sufficient = [old.delay, usualDelay_ms].find((delay) => delay * threshold >= wanted * usualDelay_ms);
+  const delay = Math.max(old.delay, sufficient ?? longDelay_ms);
+  const values: RaisedValue[] = [];
+  if (threshold > old.threshold) values.push(thresholdValue(`${old.scope}_threshold`, threshold));
+  if (delay > old.delay)
+    values.push({ attribute: `${old.scope}_delay`, written: writeDuration(delay), shown: formatDuration(delay) });
+  return { values, later_ms: detectionTime({ delay, threshold }) - detectionTime(old) };
+}
+
+/** Returns the ways to allow `wanted` missed heartbeats, beginning with the one that concerns the fewest nodes. */
+function raiseTo(wanted: number, cluster: Cluster, element: ClusterSettings | GuestCluster): readonly Remedy[] {
+  const used = heartbeatsIn(cluster);
+  const farthestFirst = heartbeatThresholds
+    .map((attribute): RaisedScope => {
+      const allowed = exceededMaximum(cluster.version, attribute, wanted) ?? wanted;
+      const old = used.find(({ scope }) => `${scope}_threshold` === attribute);
+      if (old) return raisedHeartbeat(old, allowed, wanted);
+      const isLower = attributeIn(element.block, attribute) && Number(cluster.settings?.values[attribute]) < allowed;
+      return { values: isLower ? [thresholdValue(attribute, allowed)] : [] };
+    })
+    .filter(({ values }) => values.length > 0);
+  const whose = element.kind === 'guest_cluster' ? ` of ${element.name}` : '';
+  return farthestFirst.flatMap((nearest, index): readonly Remedy[] => {
+    if (nearest.later_ms === undefined) return [];
+    // Distant nodes should be allowed no less than near ones.
+    const raised = farthestFirst.slice(0, index + 1).toReversed();
+    const values = raised.flatMap((scope) => scope.values);
+    const changes = [...groupBy(values, ({ shown }) => shown)].map(
+      ([shown, alike]) => `${formatList(alike.map(({ attribute }) => attribute))}${whose} to ${shown}`,
+    );
+    const later_ms = Math.max(...raised.map((scope) => scope.later_ms ?? 0));
     return [
       {
-        title: `Raise ${formatList(raised.toReversed())}${whose} to ${threshold}`,
+        title: `Raise ${formatList(changes)}`,
         cost: 'setting',
         price: `A failover after a crash then begins up to ${formatDuration(later_ms)} later.`,
         series: 'heartbeats',
-        edits: withValues(element, Object.fromEntries(raised.map((name) => [name, String(threshold)]))),
+        edits: withValues(element, Object.fromEntries(values.map(({ attribute, written }) => [attribute, written]))),
       },
     ];
   });

@@ -11,7 +11,6 @@ export type ProblemKind =
   | 'failed_moves'
   | 'lucky_vote'
   | 'missed_targets'
-  | 'unknown_targets'
   | 'unrecoverable'
   | 'outage_seconds'
   /** A service counts once for each failure after which it stays down. */

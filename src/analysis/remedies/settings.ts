@@ -9,6 +9,7 @@ import { machinesOf } from '../../model/owners';
 import type { Run } from '../../run/trace';
 import { distinct, present } from '../../util/arrays';
 import { countOf, formatList, formatSome } from '../../util/text';
+import { movesStoppedByPriority } from '../downtime/settings';
 import type { AffectedGroup, RemedyContext, RemedyKind } from '../fixes/context';
 import { attributePrices } from '../fixes/prices';
 import { aloneAndTogether, type Remedy } from '../fixes/remedy';
@@ -95,6 +96,17 @@ export const processorCompatibility: RemedyKind = ({ cluster, affected }) => {
       groups.flatMap((group) => machinesOf(group)).filter(({ values }) => !values.processor_compatibility),
     ),
   );
+};
+
+export const priorityForLiveMoves: RemedyKind = ({ cluster, affected }) => {
+  const changes = affected
+    .filter(({ group, run }) => movesStoppedByPriority(cluster, run, group).length > 0)
+    .map(({ group }): Remedy => ({
+      title: `Give ${group.name} the priority medium`,
+      ...attributePrices.priority,
+      edits: [setAttribute(group, 'priority', 'medium')],
+    }));
+  return aloneAndTogether('live priority', changes);
 };
 
 export const liveMovesFirst: RemedyKind = ({ cluster: { settings }, movesHelp }) => {

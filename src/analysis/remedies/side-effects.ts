@@ -41,7 +41,11 @@ export function* findSideEffects(original: Design, changed: Design): Work<readon
  * Preemption is what priorities are for. If it misses a target, that is a side effect of its own. The first answer to a
  * shortage is the same everywhere, so a mere question does not take its place.
  */
-export function demotesRemedy(effect: SideEffect, { isFirstAnswer }: Pick<Remedy, 'isFirstAnswer'> = {}): boolean {
+export function demotesRemedy(
+  effect: SideEffect,
+  { isFirstAnswer, isEssential }: Pick<Remedy, 'isFirstAnswer' | 'isEssential'> = {},
+): boolean {
+  if (isEssential) return false;
   if (effect.type === 'question') return !isFirstAnswer;
   if (effect.type === 'night_interruption')
     return !effect.alike.every(({ isPreempted, longest_ms }) => isPreempted && longest_ms < Infinity);

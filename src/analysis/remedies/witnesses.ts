@@ -29,12 +29,10 @@ const shareWitness = {
   price: 'That needs a file share that does not fail with the nodes or their site. Enter its name in the design.',
 } as const;
 
+type WitnessKind = typeof cloudWitness | typeof shareWitness;
+
 /** Sets the witness. If the design has sites, a share gets one without nodes. */
-function setWitness(
-  design: Design,
-  settings: ClusterSettings,
-  kind: typeof cloudWitness | typeof shareWitness,
-): readonly Edit[] {
+function setWitness(design: Design, settings: ClusterSettings, kind: WitnessKind): readonly Edit[] {
   const { cluster } = design;
   const { quorum, sites, nodes } = cluster;
   const edits = setQuorum({ element: settings, quorum }, kind.model, kind.witness);
@@ -49,6 +47,9 @@ function setWitness(
   ];
 }
 
+/** The other changes for a lost quorum, such as on-call duty or a further node, only make up for the lack of a witness. */
+const asWitnessRemedy = { cost: 'setting', series: 'witness', isEssential: true } as const;
+
 /** Adds a witness that needs no shared storage: a file share or, without a domain, a cloud witness. */
 export const addedWitness: RemedyKind = ({ design, cluster }) => {
   const { settings, profile } = cluster;
@@ -57,7 +58,7 @@ export const addedWitness: RemedyKind = ({ design, cluster }) => {
   if (!settings || quorumSetup(cluster).witness || !profile.quorumModels.includes(model)) return [];
   const edits = setWitness(design, settings, kind);
   const title = kind === cloudWitness ? 'Use a cloud witness' : 'Use a file share witness on another server';
-  return [{ title, cost: 'setting', price, series: 'witness', edits }];
+  return [{ ...asWitnessRemedy, title, price, edits }];
 };
 
 /** Replaces a witness that fails with something else by a cloud witness or, before 2016, by a share outside all sites. */
@@ -71,7 +72,7 @@ export const witnessElsewhere: RemedyKind = (context) => {
   const kind = profile.quorumModels.includes(cloudWitness.model) ? cloudWitness : shareWitness;
   const { place, price } = kind;
   const edits = setWitness(context.design, settings, kind);
-  return [{ title: `Move the witness to ${place}`, cost: 'setting', price, series: 'witness', edits }];
+  return [{ ...asWitnessRemedy, title: `Move the witness to ${place}`, price, edits }];
 };
 
 /** Adds a file share witness to each guest cluster that lost its majority when one host failed. */

@@ -76,6 +76,12 @@ export function tierHolderOf(cluster: Cluster, subject: Subject): TierHolder | u
   return isHolder ? member : undefined;
 }
 
+/** Checks whether a subject is back within an RTO that applies to its outages. */
+export function meetsRto(cluster: Cluster, run: Run, subject: Subject): boolean {
+  const holder = tierHolderOf(cluster, subject);
+  return holder !== undefined && worstDowntime(cluster, run, holder)?.isMissed === false;
+}
+
 /**
  * Returns the RTO in ms with which the sum of the outages of a subject is compared. Undefined if it has none, if it stays
  * down, or if its outages follow from several failures.

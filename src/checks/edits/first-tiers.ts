@@ -33,7 +33,7 @@ function assignToAll(design: Design, holders: readonly TierHolder[], tier: strin
   const byFile = groupBy(holders, ({ kind, declaration }) => (kind === 'group' ? declaration.file : undefined));
   return [...byFile].flatMap(
     ([file, some]) =>
-      (file === undefined ? undefined : addDefault(design, some[0], 'tier', tier)) ??
+      (file === undefined ? undefined : addDefault(design, some[0], { tier })) ??
       some.flatMap((holder) => withValues(holder, { tier })),
   );
 }

@@ -253,12 +253,12 @@ export function withValues(at: BlockAt, values: WrittenValues): readonly Edit[] 
   return missing.length > 0 ? [insertStatements(at, missing, last), ...edits] : edits;
 }
 
-/** Sets an attribute in the `defaults` from which a block inherits. Undefined for an included file that has none. */
-export function addDefault(design: Design, heir: BlockAt, name: string, value: string): readonly Edit[] | undefined {
+/** Sets attributes in the `defaults` from which a block inherits. Undefined for an included file that has none. */
+export function addDefault(design: Design, heir: BlockAt, values: WrittenValues): readonly Edit[] | undefined {
   const keyword = heir.block.keyword.text;
   const common = defaultsBeside(design, heir.declaration, keyword);
-  if (common) return withValues(common, { [name]: value });
-  const inner = { keyword, label: undefined, attributes: { [name]: value } };
+  if (common) return withValues(common, values);
+  const inner = { keyword, label: undefined, attributes: values };
   const declarations = declarationsBeside(design, heir.declaration);
   const [defaults, settings] = [lastBlock(declarations, 'defaults'), lastBlock(declarations, 'cluster')];
   if (defaults) return [addInnerBlocks(design, defaults, [inner])];

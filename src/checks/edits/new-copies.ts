@@ -82,7 +82,7 @@ export function protectWith(design: Design, name: string, owners: readonly DataH
   return [...groupBy(listHoldersOf(cluster, lacking), inheritsInFile)].flatMap(([file, holders]) => {
     const areAll = file !== undefined && holders.length > 1 && holders.length === heirs.get(file)?.length;
     return (
-      (areAll ? addDefault(design, holders[0], 'protected_by', listFor(holders[0])) : undefined) ??
+      (areAll ? addDefault(design, holders[0], { protected_by: listFor(holders[0]) }) : undefined) ??
       holders.flatMap(extend)
     );
   });

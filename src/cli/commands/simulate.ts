@@ -94,7 +94,10 @@ export async function simulateCommand(
   if (format === 'html') {
     const { runHtml } = await import('./simulate-report');
     const stderr = withDesignErrors(questionLines(questions), design);
-    return withOutputFile({ ...printedOutcome(await runHtml(design, result), isSuccess), stderr }, output);
+    return withOutputFile(
+      { ...printedOutcome(await runHtml(design, result, call.remedies === true), isSuccess), stderr },
+      output,
+    );
   }
   const text =
     format === 'json'

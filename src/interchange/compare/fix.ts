@@ -7,6 +7,7 @@ import { hasAssumedName } from '../export/powershell/groups';
 import { diskSharingParameters } from '../export/powershell/machines';
 import { isIpv6, parametersToSet, statedParameters } from '../export/powershell/parameters';
 import { quorumChange } from '../export/powershell/quorum';
+import { exceededMaximum } from '../../model/profile';
 import { hashtable, propertyAttributes, clusterPropertyOf } from '../export/powershell/settings';
 import { literal, literals } from '../export/powershell/text';
 import {
@@ -185,7 +186,7 @@ function settingFix(
   if (!isParameter && !own.includes(setting)) return resourceFix(deviation, setting, object);
   // Whether the release has the property is checked for all fixes together.
   const property = clusterPropertyOf(kind, setting, values[setting], versions.at(-1) ?? design.version);
-  if (!property) return undefined;
+  if (!property || exceededMaximum(design.version, setting, values[setting]) !== undefined) return undefined;
   if (isParameter) return setParameters(object, hashtable([property]) ?? '');
   const fix = { text: `(${object}).${property.join(' = ')}`, check: hasProperty(object, property) };
   return setting === 'auto_failback' && values[setting] === false ? { ...fix, kind: 'disableFailback' } : fix;

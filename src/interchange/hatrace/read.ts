@@ -2,7 +2,7 @@
 
 import type { Position } from '../../language/span';
 import { allKinds } from '../../model/kinds';
-import { causeCodes, type Cause, type Setting } from '../../run/causes';
+import { causeCodes, settingAttributes, type Cause, type Setting } from '../../run/causes';
 import { eventCodes } from '../../run/event-codes';
 import {
   rankReasonWords,
@@ -267,7 +267,9 @@ const causeOfWait = object<Cause>({
   code: exactly(...causeCodes),
   nodes: optional(list(text)),
   name: optional(text),
-  setting: optional(object<Setting>({ kind: exactly(...allKinds), name: text, attribute: optional(text) })),
+  setting: optional(
+    object<Setting>({ kind: exactly(...allKinds), name: text, attribute: optional(exactly(...settingAttributes)) }),
+  ),
 });
 
 const wait = object<Wait>({

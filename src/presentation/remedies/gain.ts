@@ -20,7 +20,6 @@ const wordings: Readonly<Record<ProblemKind, Wording>> = {
   failed_moves: fewer('failed moves'),
   lucky_vote: () => 'It no longer matters which node loses its vote.',
   missed_targets: fewer('missed targets'),
-  unknown_targets: fewer('targets that cannot be judged'),
   unrecoverable: fewer('cases without a recovery'),
   outage_seconds: ({ before, after }) =>
     `The longest outage falls from ${formatRounded(before * 1000)} to ${formatRounded(after * 1000)}.`,

@@ -5,27 +5,31 @@ import { findRecoveryInSlices } from '../../analysis/recovery/recovery';
 import { findMissingFacts } from '../../analysis/remedies/missing-facts';
 import type { AnsweredDesign } from '../../analysis/remedies/search';
 import type { SimulatedRun } from '../../analysis/remedies/trials/after-settling';
-import { isOnlySlow, mayHaveRemedies, runTrial } from '../../analysis/remedies/trials/run';
+import { isOnlySlow, mayHaveRemedies, meetsItsTarget, runTrial } from '../../analysis/remedies/trials/run';
+import { runResult } from '../../analysis/result/result';
 import type { Design } from '../../model/design';
 import type { Run } from '../../run/trace';
 import { mapProgress } from '../../util/slices';
 import { paragraph } from '../../util/text';
-import type { MarkedAnswer } from '../printout';
 import { describeResult } from '../result/headline';
 import { describeExcessOfHeadline } from '../result/rto';
 import { checkPointedFirst, type OfferUpdates } from './checks';
-import { changedFiles, offerRemedies, type OfferSearch, withQuestionCount } from './offers';
+import { changedFiles, offerRemedies, type OfferSearch, type RemedyHeadline, withQuestionCount } from './offers';
 
-function* headlineOf({ answer: { cluster, run } }: AnsweredDesign<SimulatedRun>): Work<MarkedAnswer> {
+function* headlineOf({ answer: { cluster, run } }: AnsweredDesign<SimulatedRun>): Work<RemedyHeadline> {
   const recovery = yield* mapProgress(findRecoveryInSlices(cluster, run), () => ({ done: 0, total: 1 }));
   const { mark, headline } = describeResult(cluster, run, recovery);
   const text = paragraph(`${headline}.`, describeExcessOfHeadline(cluster, run));
-  return withQuestionCount({ mark, text }, yield* scenarioQuestions(cluster, run));
+  const counted = withQuestionCount({ mark, text }, yield* scenarioQuestions(cluster, run));
+  // Without an outage, the headline of an untested run does not show that the change has helped.
+  const { affected, concerns, staysDown } = runResult(cluster, run);
+  const hidesGain = affected.length === 0 && !staysDown && concerns[0] === 'untested';
+  return hidesGain ? { ...counted, gain: 'No outage is known, but not all is tested.' } : counted;
 }
 
-/** Undefined if no change could improve the run. */
+/** Undefined if no change could improve the run, or if it gets no remedy unasked. */
 export function headingOfRemedies(simulated: SimulatedRun): string | undefined {
-  if (!mayHaveRemedies(simulated)) return undefined;
+  if (!mayHaveRemedies(simulated) || meetsItsTarget(simulated)) return undefined;
   return isOnlySlow(simulated) ? 'What would shorten it:' : 'What would help:';
 }
 

@@ -1,5 +1,6 @@
 /** The result of a simulation below its headline: outages and suggested changes, for the page and for a report. */
 
+import { meetsItsTarget } from '../../analysis/remedies/trials/run';
 import { runResult, type RunResult } from '../../analysis/result/result';
 import type { Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
@@ -69,6 +70,7 @@ export function resultView(
     ],
     links: linksToSettings(lineOf, cluster, settingsOfResult(runResult(cluster, run))),
     isRecovered: runResult(cluster, run).recoverySteps.length > 0,
+    meetsTarget: meetsItsTarget({ cluster, run }),
     expectations: expectationsAt(cluster, run, run.events.length, where),
     wait: rejectedNodes(cluster, run, runResult(cluster, run)),
     assumptions: runAssumptions(cluster, run),

@@ -1,5 +1,6 @@
 /** Answers the requests about the result of a run: outages, recovery, remedies and report. */
 
+import { meetsItsTarget } from '../../analysis/remedies/trials/run';
 import { addScenario, scenarioStatements } from '../../analysis/result/scenario';
 import type { LayoutEngine } from '../../diagram/layout/engine';
 import type { Edit, Place } from '../../language/declaration';
@@ -129,10 +130,11 @@ function createResults(context: ServerContext, simulations: Simulations, idleTim
       const running = shown(params);
       if (!running) return null;
       const recovery = await recoveryOf(running.presentation);
-      const { remedies, state } = await searches.awaited(params.uri, running).ended;
       const { design, run } = running.presentation;
+      const hasRemedies = searches.known(running) !== undefined || !meetsItsTarget({ cluster: design.cluster, run });
+      const list = hasRemedies ? await searches.awaited(params.uri, running).ended : undefined;
       const phases = params.format === 'html' ? await phasesOf(design.cluster, run, layout) : undefined;
-      return resultReport(design.cluster, run, state === 'done' ? remedies : [], params, recovery, phases);
+      return resultReport(design.cluster, run, list?.state === 'done' ? list.remedies : [], params, recovery, phases);
     },
     recovery: async (params) => {
       const running = shown(params);

@@ -40,7 +40,7 @@ const affinityCause: CauseFinder = (engine, group, node) => {
 };
 
 const networkCause: CauseFinder = ({ cluster }, { resources }, { node }) => {
-  const ofNode = (attribute: string): Setting => ({ kind: 'node', name: node.name, attribute });
+  const ofNode = (attribute: Setting['attribute']): Setting => ({ kind: 'node', name: node.name, attribute });
   const missing = resources
     .flatMap(({ part }) => part.machine?.values.virtual_switches ?? [])
     .find((name) => missingSwitch(cluster, node, name) !== undefined);

@@ -47,16 +47,19 @@ describe('higher heartbeat thresholds', () => {
   // prettier-ignore
   it.each(sampleOf<readonly [string, Parts, readonly string[]]>([
     ['one subnet', { steps: nodeGap('30s') }, ['Raise same_subnet_threshold to 40']],
-    ['a longer gap', { steps: nodeGap('100s') }, ['Raise same_subnet_threshold to 120']],
-    ['a gap beyond the range', { steps: nodeGap('10m') }, []],
+    ['a gap that needs more than 40', { steps: nodeGap('50s') }, []],
+    ['a release with a maximum of 10', { version: '2008R2', steps: nodeGap('15s') }, ['Raise same_subnet_threshold to 10 and same_subnet_delay to 2 s']],
+    ['a gap beyond that release', { version: '2008R2', steps: nodeGap('30s') }, []],
+    ['a release with a maximum of 20', { version: '2008R2', nodes: twoSites, steps: linkGap('30s') }, ['Raise cross_subnet_threshold to 20 and cross_subnet_delay to 2 s']],
+    ['a guest cluster of an old release', { more: guests().replace('members', 'version = "2008R2"  members'), steps: 'at 0s isolate node A; at 15s rejoin node A' }, ['Raise same_subnet_threshold of SQL to 10 and same_subnet_delay of SQL to 2 s']],
     ['a crash', { steps: 'at 0s fail node A' }, []],
     ['a threshold below the default', { cluster: 'same_subnet_threshold = 5', steps: nodeGap('7s') }, ['Raise same_subnet_threshold to 20']],
-    ['a delay below the default', { cluster: 'same_subnet_delay = 250ms', steps: nodeGap('7s') }, ['Raise same_subnet_threshold to 90']],
+    ['a delay below the default', { cluster: 'same_subnet_delay = 250ms', steps: nodeGap('7s') }, ['Raise same_subnet_delay to 1 s']],
     ['a stated threshold for other subnets', { cluster: 'cross_subnet_threshold = 20', steps: nodeGap('30s') }, ['Raise same_subnet_threshold and cross_subnet_threshold to 40']],
     ['a cluster that stops', { steps: 'at 0s fail network LAN; at 30s repair network LAN' }, ['Raise same_subnet_threshold to 40']],
     ['two subnets', { version: '2012', nodes: twoSites, steps: linkGap('15s') }, ['Raise cross_subnet_threshold to 20']],
     ['two sites', { nodes: twoSites, steps: linkGap('30s') }, ['Raise cross_site_threshold to 40']],
-    ['a saved member of a guest cluster', { more: guests(), steps: 'at 0s save virtual_machine G1; at 30s start virtual_machine G1' }, ['Raise same_subnet_threshold of SQL to 60']],
+    ['a saved member of a guest cluster', { more: guests(), steps: 'at 0s save virtual_machine G1; at 15s start virtual_machine G1' }, ['Raise same_subnet_threshold of SQL to 40']],
   ]))('%s', (_, parts, titles) => {
     expect(titlesOf(parts).filter((title) => title.startsWith('Raise'))).toEqual(titles);
   });
@@ -125,6 +128,18 @@ application Shop { needs = ${needs} }`;
     expect(remediesOfScenario(design({ more, steps: 'at 0s fail node A' }))).toMatchObject([{ gain }]);
   },
 );
+
+it('says how to end a quarantine by hand', () => {
+  const [first] = remediesOfScenario(design({ steps: `${flapping}; at 40m fail node A; at 5h repair node A` }));
+  expect(first?.remark).toContain('end the quarantine of B with Start-ClusterNode -ClearQuarantine');
+});
+
+it('says that an outage is gone, although the run is not tested', () => {
+  const more = 'group V { owner = B  virtual_machine V { memory = 1GB } }';
+  expect(
+    remediesOfScenario(design({ more, steps: 'at 0s fail network LAN; at 30s repair network LAN' })),
+  ).toMatchObject([{ mark: 'amber', gain: 'No outage is known, but not all is tested.' }]);
+});
 
 it('lets clients follow a role to another subnet sooner', () => {
   const role = `ip_address Near { address = "10.0.0.9" }  ip_address Far { address = "10.0.1.9" }

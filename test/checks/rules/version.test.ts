@@ -118,6 +118,18 @@ const rows: readonly Row[] = [
     text: cluster('2008R2') + hosts(17, true),
     says: ['at most 16 nodes'],
   },
+  {
+    code: over,
+    what: 'heartbeat thresholds before 2012',
+    text: `cluster C { version = "2008R2"  same_subnet_threshold = «11»  cross_subnet_threshold = 20 }\n${hosts(3)}`,
+    says: ['at most 10, not 11'],
+  },
+  {
+    code: over,
+    what: 'heartbeat thresholds, for the release of a guest cluster',
+    text: `${fabric.replace('2008', '2022')}${disks}${vm1}guest_cluster G { members = [VM1]  version = "2008"  cross_subnet_threshold = «40» }\n`,
+    says: ['at most 20, not 40'],
+  },
   { code: over, what: 'later releases have more', text: cluster('2012') + hosts(17) },
   {
     code: over,

@@ -94,6 +94,7 @@ describe('the best remedy of a green run', () => {
   it.each([
     ['follows the answer', green, ['What would shorten', '√ Then']],
     ['leaves no heading if there is none', green.replace('version', 'resiliency_default_period = 0s  version'), []],
+    ['must be asked for if the RTO is met', `${green}tier Gold { rto = 1h }\ndefaults { group { tier = Gold } }`, []],
     ['must be asked for in a large design', green + roles.join('\n'), ['Add --remedies']],
   ])('%s, and is not in a pipe', async (_, text, expected) => {
     const { stdout } = await run(args, text, { columns: 100, hasColor: false });

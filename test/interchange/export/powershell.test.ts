@@ -402,3 +402,11 @@ group "Manual on" { priority = no_auto_start  state = online  generic_service C 
     expect(asks).toEqual([['} -Do {', expect.stringContaining('$key = '), expect.stringContaining('-CloudWitness')]]);
   });
 });
+
+it.each([
+  ['2008R2', 10],
+  ['2012', 40],
+])('a script for %s sets a same_subnet_threshold of 40 as %d', (version, threshold) => {
+  const design = designOf(`cluster C { version = "${version}"  same_subnet_threshold = 40 }\nnode A\nnode B`);
+  expect(buildScript(design).text).toContain(`SameSubnetThreshold = ${threshold} `);
+});

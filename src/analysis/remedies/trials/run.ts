@@ -1,10 +1,12 @@
 /** How the search for remedies judges one run. */
+import { subjectOfMember } from '../../../run/applications';
 import { problemsOfInput } from '../../../run/input';
 import { simulate } from '../../../simulation/simulate';
 import { present } from '../../../util/arrays';
 import { possibleFaults } from '../../failures/faults';
 import { type Affected, runResult, type RunResult } from '../../result/result';
-import { exceededRtos } from '../../result/rto';
+import { exceededRtos, meetsRto } from '../../result/rto';
+import { runSubject, subjectRole } from '../../result/subject';
 import { changedProblems, type Problems } from '../problems';
 import type { RemedyTrial } from '../search';
 import { holdsFromOtherStarts, type SimulatedRun } from './after-settling';
@@ -59,6 +61,15 @@ export function isOnlySlow(simulated: SimulatedRun): boolean {
 
 export function mayHaveRemedies(simulated: SimulatedRun): boolean {
   return !isOnlySlow(simulated) || outageSeconds(simulated, simulated) > 0;
+}
+
+/** A green run whose subject meets its RTO is as good as its design requires. It only gets remedies on request. */
+export function meetsItsTarget({ cluster, run }: SimulatedRun): boolean {
+  const subject = runSubject(cluster, run)?.subject;
+  if (!subject || runResult(cluster, run).mark !== 'green') return false;
+  // A guest cluster has no tier, but its roles can.
+  const role = subject.kind === 'guest_cluster' ? subjectRole(cluster, run) : undefined;
+  return meetsRto(cluster, run, role ? subjectOfMember(role) : subject);
 }
 
 function trialOf(today: SimulatedRun, problemsOf: (simulated: SimulatedRun) => Problems): RemedyTrial<SimulatedRun> {

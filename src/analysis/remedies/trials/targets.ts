@@ -92,13 +92,13 @@ export const targetsTrial: RemedyTrial<TargetsVerdict> = {
   calculate: (cluster) => checkTargets(new FailureSimulator(cluster)),
   mayHelp,
   passes: ({ status }) => !isMissed(status),
+  // An unknown figure is no problem: a new backup has no restore speed yet, and must not rank below a replica for that.
   problemsOf: ({ results }) => {
     const others = results.filter((result) => !isLost(result));
     const statuses = others.flatMap((result) => figureNames.map((figure) => result[figure].status));
     return [
       ['unrecoverable', results.length - others.length],
       ['missed_targets', statuses.filter(isMissed).length],
-      ['unknown_targets', statuses.filter((status) => status === 'unknown').length],
     ];
   },
   failingNames: ({ results }) => results.filter(({ status }) => status !== 'met').map(({ holder }) => holder.name),

@@ -8,9 +8,9 @@ import { diskFormatOf, diskFormats } from '../../../model/disk-formats';
 import type { Storage, VirtualMachine } from '../../../model/elements';
 import { reaches } from '../../../model/owners';
 import { isPool, serversOf } from '../../../model/pools';
-import { profileFor, profiles, type MachineLimits } from '../../../model/profile';
+import { exceededMaximum, heartbeatThresholds, profileFor, profiles, type MachineLimits } from '../../../model/profile';
 import { ofEach, concatenated } from '../../../util/arrays';
-import { changeExtension, changeUnit } from '../../edits/value-fixes';
+import { changeExtension, changeUnit, setValue, writtenNumber } from '../../edits/value-fixes';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
 import { elementsIn, machinesIn } from '../../queries/elements';
@@ -33,7 +33,15 @@ export const limit: DeclarationRule = {
 };
 
 /** The limits of clusters, nodes and pools. They are skipped for groups, of which there can be thousands. */
-const counts = [tooManyNodes, tooManyMembers, tooManyMachines, crowdedNodes, tooManyPoolServers, tooManyInRack];
+const counts = [
+  tooManyNodes,
+  tooManyMembers,
+  tooManyMachines,
+  crowdedNodes,
+  tooManyPoolServers,
+  tooManyInRack,
+  tooManyHeartbeats,
+];
 
 /** Reported once, at the first node over the limit. */
 function tooManyNodes(bound: BoundDeclaration, { cluster }: Checked): readonly Found[] {
@@ -118,6 +126,32 @@ function tooManyInRack(bound: BoundDeclaration, { cluster }: Checked): readonly 
         place: writtenValueOf(pool, 'nodes'),
       };
     });
+}
+
+function tooManyHeartbeats(bound: BoundDeclaration, { cluster }: Checked): readonly Found[] {
+  const withReleases = [
+    ...elementsIn(bound, 'cluster').map((element) => ({ element, version: cluster.version })),
+    ...elementsIn(bound, 'guest_cluster').map((element) => ({
+      element,
+      version: guestRelease(cluster, element.block),
+    })),
+  ];
+  return withReleases.flatMap(({ element, version }) =>
+    heartbeatThresholds.flatMap((attribute): readonly Found[] => {
+      const stated = writtenNumber(element, attribute)?.value;
+      const maximum = exceededMaximum(version, attribute, stated);
+      if (maximum === undefined) return [];
+      return [
+        {
+          severity: 'warning',
+          message: `${releaseName(version)} allows a ${attribute} of at most ${maximum}, not ${stated}.`,
+          detail: `The simulation uses the value as written, and the build script sets ${maximum}. To wait longer, raise the delay.`,
+          place: writtenValueOf(element, attribute),
+          fixes: [setValue(element, attribute, String(maximum))],
+        },
+      ];
+    }),
+  );
 }
 
 /** The highest limits of any generation in a release. Limits of a single generation are checked by another rule. */

@@ -4,6 +4,7 @@ import type { AttributeSchema } from '../../../language/schema/types';
 import { writeDuration } from '../../../language/schema/units';
 import { atVersion, isAtLeast, type Version } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
+import { exceededMaximum } from '../../../model/profile';
 import { isStated, type AnyElement } from '../../../model/stated';
 import { impliedOfflineAction } from './machine-devices';
 import { indented, literal } from './text';
@@ -153,6 +154,9 @@ export function settingsTable(
   cluster: Cluster,
 ): string | undefined {
   const entries = statedSettings(element, of, cluster).map(({ property: [property, number], name, value }) => {
+    const maximum = exceededMaximum(cluster.version, name, value);
+    if (maximum !== undefined)
+      return `${property} = ${maximum}  # the maximum of this release; the design has ${number}`;
     if (typeof value === 'string') return `${property} = ${literal(value)}`;
     if (typeof value === 'boolean') return `${property} = ${number}  # ${name} = ${String(value)}`;
     const isTime = attributeOf(element.kind, name)?.type === 'duration';
