@@ -9,7 +9,7 @@ const core = [...engine, 'src/diagram', 'src/interchange', 'src/protocol', 'src/
  */
 export const layers = {
   'src/util': { layers: [] },
-  'src/templates': { layers: [] },
+  'src/templates': { layers: ['src/util'] },
   'src/language': { layers: ['src/util'] },
   'src/model': { layers: ['src/util', 'src/language'] },
   'src/checks': { layers: base },

@@ -56,7 +56,11 @@ export function addImport(program: Command, onCall: (call: ImportCall) => void):
     .option('--hosts <count>', 'replace the hosts of the input by this number of equal new nodes', hostCount)
     .option('--host-memory <size>', 'memory of each new node, for example 768GB', parseSize)
     .option('--host-processors <count>', 'logical processors of each new node', wholeNumber)
-    .option('--host-reserve <size>', 'memory that each new node keeps for itself; default: 8 %', parseSize)
+    .option(
+      '--host-reserve <size>',
+      'memory that each new node keeps for itself; default: 8 %, at least 16GB with a pool',
+      parseSize,
+    )
     .option(
       '--storage <kind>',
       `storage of the new cluster for an inventory: pool, ${newStorageKinds.join(', ')}; default: san`,

@@ -1,4 +1,5 @@
 /** How much memory virtual machines need, and how much a node has for them. */
+import { recommendedReserveGb } from '../util/memory-reserve';
 import type { ClusterNode, VirtualMachine } from './elements';
 
 /** Bytes in a MB, as in PowerShell. */
@@ -51,13 +52,10 @@ export function formatMemory(mb: number): string {
   return `${Math.round((mb / mbPerGb) * 10) / 10} GB`;
 }
 
-/**
- * Returns a realistic `memory_reserve` for a new node, in bytes: 8 % of its memory in whole GB, as in the sizer of ODIN for Azure Local,
- * and at least 4 GB or, in a very small node, a quarter.
- */
-export function recommendedReserve(memory: number): number {
-  const gb = memory / bytesPerMb / mbPerGb;
-  return Math.ceil(Math.max(gb * 0.08, Math.min(4, gb / 4))) * mbPerGb * bytesPerMb;
+/** Returns a realistic `memory_reserve` for a node with some memory. Bytes. */
+export function recommendedReserve(memory: number, hasPool: boolean): number {
+  const gb = mbPerGb * bytesPerMb;
+  return recommendedReserveGb(memory / gb, hasPool) * gb;
 }
 
 /** Returns the `memory` that a server needs for replicas of some sizes. Bytes, in whole GB. */

@@ -83,6 +83,10 @@ export function isPool({ values }: Pick<Storage, 'values'>): boolean {
   return values.kind === 'storage_spaces_direct';
 }
 
+export function hasPool({ storages }: Cluster): boolean {
+  return storages.all.some(isPool);
+}
+
 /**
  * Returns the servers of a pool. Its racks count if it is rack-aware and every server is in one; two racks only if the
  * release supports that.

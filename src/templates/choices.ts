@@ -1,4 +1,5 @@
 /** The choices of New Design…: what can be answered, the limits of each Windows release, and how typed answers are read. */
+import { recommendedReserveGb } from '../util/memory-reserve';
 
 /** The files in `examples/`, as Open Example… lists them. A browser cannot list the folder of an extension, so they are named here. */
 export const exampleNames = [
@@ -163,8 +164,11 @@ export function nodeChoices(kind: ClusterKind): readonly NodeSizing[] {
 /** The numbers of virtual machines that are listed, if they fit. */
 export const commonMachineCounts: readonly number[] = [defaultAnswers.machines, 5, 10, 25, 50, 100, 0];
 
-/** The answers that limit the storage and the virtual machines. */
+/** The answers that limit the storage. */
 export type Hardware = Pick<NewDesignAnswers, 'kind' | 'release' | 'nodes'>;
+
+/** The answers that limit the virtual machines. */
+type SizedHardware = Hardware & Pick<NewDesignAnswers, 'storage'>;
 
 const maxPoolNodes = 16;
 
@@ -205,9 +209,9 @@ export function protectionChoices({ release }: Hardware): readonly Protection[] 
   return release.version >= '2012' ? ['none', 'backup', 'replication', 'both'] : ['none', 'backup'];
 }
 
-/** Returns the `memory_reserve` of a node in GB. A test keeps it equal to `recommendedReserve` of the model. */
-export function reserveGb(nodes: NodeSizing): number {
-  return Math.max(4, Math.ceil(nodes.memoryGb * 0.08));
+/** Returns the `memory_reserve` of a node in GB. */
+export function reserveGb({ nodes, storage }: SizedHardware): number {
+  return recommendedReserveGb(nodes.memoryGb, storage === 'direct');
 }
 
 /** Returns a number of logical processors that is usual for the memory of the nodes. Hyper-V 2008 supports only 16. */
@@ -233,9 +237,9 @@ function nodesLeft({ kind, nodes }: Hardware): number {
 }
 
 /** Returns how many virtual machines of a size fit in the memory of the nodes that are left. */
-function machinesThatFit(hardware: Hardware, machineMb: number): number {
+function machinesThatFit(hardware: SizedHardware, machineMb: number): number {
   const { memoryGb } = hardware.nodes;
-  return nodesLeft(hardware) * Math.floor(((memoryGb - reserveGb(hardware.nodes)) * 1024) / (machineMb + overheadMb));
+  return nodesLeft(hardware) * Math.floor(((memoryGb - reserveGb(hardware)) * 1024) / (machineMb + overheadMb));
 }
 
 /** Returns the memory of each virtual machine in MB: 4 GB, or less if they would not all fit after a node has failed. */
@@ -255,7 +259,7 @@ export function processorsPerCore(answers: NewDesignAnswers): number {
 const maxNewMachines = 500;
 
 /** Returns the highest number of virtual machines that still run after one node or site has failed. */
-export function maxMachinesThatFit(hardware: Hardware): number {
+export function maxMachinesThatFit(hardware: SizedHardware): number {
   const byProcessors = (nodeProcessors(hardware) * processorRatio) / machineProcessors;
   const onOneNode = Math.min(hardware.release.maxMachinesOnNode, byProcessors);
   return Math.min(maxNewMachines, nodesLeft(hardware) * onOneNode, machinesThatFit(hardware, smallestMachineMb));
@@ -297,7 +301,7 @@ export function readNodes(text: string, answers: Omit<Hardware, 'nodes'>): Parse
 }
 
 /** Reads the number of virtual machines. */
-export function readMachineCount(text: string, hardware: Hardware): ParsedAnswer<number> {
+export function readMachineCount(text: string, hardware: SizedHardware): ParsedAnswer<number> {
   const max = maxMachinesThatFit(hardware);
   const digits = /^(\d+)\s*(?:vms?|virtual machines?)?$/i.exec(text.trim())?.[1];
   if (digits !== undefined && Number(digits) <= max) return { value: Number(digits) };

@@ -214,7 +214,7 @@ export function copyParagraphs(
 export function nodeDefaults(answers: NewDesignAnswers, adapters: Paragraph = [], ...others: Paragraph): Paragraph {
   const hardware = {
     memory: `${answers.nodes.memoryGb}GB`,
-    memory_reserve: `${reserveGb(answers.nodes)}GB  # for Windows itself`,
+    memory_reserve: `${reserveGb(answers)}GB  # for Windows itself`,
     processors: nodeProcessors(answers),
   };
   const names = chosenCopies(answers).map(({ name }) => name);

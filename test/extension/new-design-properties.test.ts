@@ -42,8 +42,12 @@ const sizes = [
 ];
 
 /** Hundreds of virtual machines take long, so the maximum on large clusters is tried with two releases only. */
-function machineCounts(release: Release, nodes: NewDesignAnswers['nodes']): readonly number[] {
-  const max = maxMachinesThatFit({ kind: 'hyper-v', release, nodes });
+function machineCounts(
+  release: Release,
+  nodes: NewDesignAnswers['nodes'],
+  storage: NewDesignAnswers['storage'],
+): readonly number[] {
+  const max = maxMachinesThatFit({ kind: 'hyper-v', release, nodes, storage });
   const triesMax = nodes.count <= 4 || (nodes.count === 16 && ['2008R2', '2025'].includes(release.version));
   return [0, 1, 5, ...(triesMax ? [max] : [])];
 }
@@ -66,7 +70,7 @@ function answersFor(release: Release): readonly NewDesignAnswers[] {
         { ...common, kind: 'sql-server', storage: 'disks', machines: 0 },
         { ...common, kind: 'file-server', storage: 'disks', machines: 0 },
         ...storageChoices(common).flatMap((storage) =>
-          machineCounts(release, nodes).map((machines) => ({ ...common, storage, machines })),
+          machineCounts(release, nodes, storage).map((machines) => ({ ...common, storage, machines })),
         ),
       ];
     })

@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import {
-  commonNodes,
   defaultAnswers,
   exampleNames,
   matchingChoices,
@@ -11,15 +10,12 @@ import {
   readNodes,
   readShare,
   releases,
-  reserveGb,
 } from '../../src/templates/choices';
 import { newDesignText } from '../../src/templates/design-text';
 import { versions } from '../../src/language/schema/version';
-import { recommendedReserve } from '../../src/model/memory';
 import { profileFor } from '../../src/model/profile';
 
 const [newest] = releases;
-const gb = 1024 ** 3;
 
 describe('the choices agree with the rest of the product', () => {
   it('the releases are those of the language, with their limits', () => {
@@ -45,13 +41,6 @@ describe('the choices agree with the rest of the product', () => {
     ]);
     expect(found).toEqual(expected);
   });
-
-  it.each([16, 50, 51, 100, 24 * 1024, ...new Set(commonNodes.map(({ memoryGb }) => memoryGb))])(
-    'a node of %i GB gets the recommended reserve',
-    (memoryGb) => {
-      expect(reserveGb({ count: 2, memoryGb }) * gb).toBe(recommendedReserve(memoryGb * gb));
-    },
-  );
 
   it('every example can be opened', () => {
     const files = readdirSync(new URL('../../examples', import.meta.url)).filter((file) => file.endsWith('.hacluster'));
@@ -97,7 +86,9 @@ describe('typed answers', () => {
     ['-1', 2, 16, { problem: 'Type a number from 0 to 21.' }],
     ['501', 64, 512, { problem: 'Type a number from 0 to 500.' }],
   ])('virtual machines: %s on %i nodes of %i GB', (text, count, memoryGb, expected) => {
-    expect(readMachineCount(text, { kind: 'hyper-v', release: newest, nodes: { count, memoryGb } })).toEqual(expected);
+    expect(
+      readMachineCount(text, { kind: 'hyper-v', storage: 'csv', release: newest, nodes: { count, memoryGb } }),
+    ).toEqual(expected);
   });
 
   it.each([

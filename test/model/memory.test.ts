@@ -32,11 +32,12 @@ describe('memory', () => {
   });
 
   it.each([
-    [4, 1],
-    [32, 4],
-    [64, 6],
-    [768, 62],
-  ])('of %i GB gets a recommended reserve of %i GB', (gb, reserve) => {
-    expect(recommendedReserve(gb * sizeUnits.GB)).toBe(reserve * sizeUnits.GB);
+    [4, 1, 3],
+    [32, 4, 16],
+    [64, 6, 16],
+    [768, 62, 62],
+  ])('of %i GB gets a recommended reserve of %i GB, and of %i GB with a pool', (gb, ...reserves) => {
+    const found = [false, true].map((hasPool) => recommendedReserve(gb * sizeUnits.GB, hasPool) / sizeUnits.GB);
+    expect(found).toEqual(reserves);
   });
 });

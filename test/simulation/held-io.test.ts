@@ -77,7 +77,7 @@ describe('held I/O', () => {
     const witness = `storage Other { path_timeout = 300s }\ndisk Q { storage = Other }\n${machines}`;
     const cluster = clusterOf(design('', witness, 'quorum { witness = Q }'));
     const { final } = runOf(cluster, ['0s fail storage Other', '0s fail node A']);
-    expect(final.get('cluster', 'C', 'state')).toBe('stopped');
+    expect(final?.get('cluster', 'C', 'state')).toBe('stopped');
   });
 
   it.each([

@@ -6,7 +6,7 @@ import type { VirtualMachine } from '../../model/elements';
 import { locationKinds } from '../../model/kinds';
 import { bytesPerMb, machineMb, nodeMb, recommendedReserve, runningMb } from '../../model/memory';
 import { domainControllersOf } from '../../model/needs/needs';
-import { isPool, type Resiliency } from '../../model/pools';
+import { hasPool, type Resiliency } from '../../model/pools';
 import { ratioFor, usualPerCore } from '../../model/processors';
 import { distinct, present } from '../../util/arrays';
 import { initiallyRunningMachines } from '../failures/services';
@@ -201,7 +201,7 @@ function* decisiveResiliency(cluster: Cluster, needed: HostsNeeded): ReturnType<
     needed.count === undefined
       ? cluster.disks.all.some(({ values }) => values.resiliency)
       : needed.shortage?.kind === 'volume';
-  if (!isSuspected || !cluster.storages.all.some(isPool)) return undefined;
+  if (!isSuspected || !hasPool(cluster)) return undefined;
   for (const other of ['three_way_mirror', 'two_way_mirror'] as const) {
     const changed = withPoolVolumeValues(cluster, ({ values }) => ({ ...values, resiliency: other }));
     const count = yield* fewerNodes(changed, needed);
@@ -316,11 +316,11 @@ export function* findRemarks(
     other && (other.count ?? Infinity) > count ? other : undefined;
 
   const keepsLess = built.nodes.all.some(
-    ({ values }) => values.memory_reserve < recommendedReserve(values.memory ?? 0),
+    ({ values }) => values.memory_reserve < recommendedReserve(values.memory ?? 0, hasPool(cluster)),
   );
   const isReserveLow = chosen.reserve === undefined && keepsLess && totals.running > 0;
   const withRecommended = isReserveLow
-    ? yield* hostsNeeded(cluster, { ...needed, node: withRecommendedReserve(node) })
+    ? yield* hostsNeeded(cluster, { ...needed, node: withRecommendedReserve(cluster, node) })
     : undefined;
 
   const usual = { ...needed, ratio: ratioFor(node, usualPerCore) };

@@ -5,6 +5,7 @@ import type { ClusterNode, Storage } from '../../model/elements';
 import type { LocationKind } from '../../model/kinds';
 import { locationOfNode, locationsKey } from '../../model/locations';
 import { nodeMb, recommendedReserve } from '../../model/memory';
+import { hasPool } from '../../model/pools';
 import { withRemoteNetworks } from '../../model/networks';
 import { possibleOwners, reaches } from '../../model/owners';
 import { withNodes } from '../../model/paths';
@@ -50,8 +51,8 @@ export function withReserve(size: NodeSize, reserve: number): NodeSize {
   return { ...size, reserve, own: size.own && { ...size.own, reserve } };
 }
 
-export function withRecommendedReserve(size: NodeSize): NodeSize {
-  const reserve = Math.max(size.reserve, recommendedReserve(size.memory));
+export function withRecommendedReserve(cluster: Cluster, size: NodeSize): NodeSize {
+  const reserve = Math.max(size.reserve, recommendedReserve(size.memory, hasPool(cluster)));
   return { ...size, reserve, own: size.own && { ...size.own, reserve: 'recommended' } };
 }
 
@@ -198,7 +199,7 @@ function sizeInAnswer(cluster: Cluster, { key, values }: ClusterNode, size: Node
   const reserve = typeof chosen === 'number' ? chosen : values.memory_reserve;
   const { processors, cores } = coresOf(values) === undefined ? size : values;
   const own = upgradedSize(cluster, { memory: values.memory ?? 0, reserve, processors, cores }, upgrade?.[key]);
-  return chosen === 'recommended' ? withRecommendedReserve(own) : own;
+  return chosen === 'recommended' ? withRecommendedReserve(cluster, own) : own;
 }
 
 function resized(cluster: Cluster, node: ClusterNode, id: number, size: NodeSize): ClusterNode {

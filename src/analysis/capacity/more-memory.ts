@@ -1,6 +1,7 @@
 /** The one search for more memory in the nodes that a design has. */
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, machineMb, mbPerGb, memorySizesGb, recommendedReserve, soldMemoryMb } from '../../model/memory';
+import { hasPool } from '../../model/pools';
 import { siteOf } from '../../model/sites';
 import { distinct, groupBy, sumBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
@@ -17,16 +18,22 @@ interface NodeMemory {
 }
 
 /** A reserve that nodes have whatever their size only equals the recommendation by chance. */
-function followsRecommendation({ nodes }: Cluster, { memory, reserve }: NodeMemory): boolean {
-  const memories = nodes.all.flatMap(({ values }) => (values.memory_reserve === reserve ? (values.memory ?? []) : []));
-  return [memory, ...memories].every((bytes) => recommendedReserve(bytes) === reserve);
+function followsRecommendation(cluster: Cluster, { memory, reserve }: NodeMemory): boolean {
+  const memories = cluster.nodes.all.flatMap(({ values }) =>
+    values.memory_reserve === reserve ? (values.memory ?? []) : [],
+  );
+  return [memory, ...memories].every((bytes) => recommendedReserve(bytes, hasPool(cluster)) === reserve);
 }
 
 /** A reserve that follows the recommendation grows with the memory. */
 export function upgradedSize<Size extends NodeMemory>(cluster: Cluster, size: Size, mb = 0): Size {
   if (mb <= soldMemoryMb(size.memory / bytesPerMb)) return size;
   const memory = mb * bytesPerMb;
-  return { ...size, memory, reserve: followsRecommendation(cluster, size) ? recommendedReserve(memory) : size.reserve };
+  return {
+    ...size,
+    memory,
+    reserve: followsRecommendation(cluster, size) ? recommendedReserve(memory, hasPool(cluster)) : size.reserve,
+  };
 }
 
 export function withUpgrade(cluster: Cluster, upgrade: MemoryUpgrade): Cluster {

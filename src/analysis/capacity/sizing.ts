@@ -4,6 +4,7 @@ import type { Cluster } from '../../model/cluster';
 import { freeSpaceOf } from '../../model/free-space';
 import type { FaultKind } from '../../model/kinds';
 import { bytesPerMb, machineMb, recommendedReserve, serverMemoryGb } from '../../model/memory';
+import { hasPool } from '../../model/pools';
 import { logicalProcessorsOf, processorLimitOf, ratioFor, usualPerCore } from '../../model/processors';
 import { initiallyRunningMachines } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
@@ -51,9 +52,10 @@ export function sizingRequest(cluster: Cluster, choices: SizingChoices = {}): Si
   const stated = cluster.settings?.values;
   const limit = processorLimitOf(cluster);
   const { memory = own.memory, growth = stated?.growth ?? 0, freeSpace = freeSpaceOf(cluster), kinds, isNew } = choices;
+  const recommended = recommendedReserve(memory, hasPool(cluster));
   // A reserve that follows the recommendation grows with the node.
-  const ownReserve = own.reserve === recommendedReserve(own.memory) ? recommendedReserve(memory) : own.reserve;
-  const { reserve = Math.max(ownReserve, isNew ? recommendedReserve(memory) : 0), perCore = limit.perCore } = choices;
+  const ownReserve = own.reserve === recommendedReserve(own.memory, hasPool(cluster)) ? recommended : own.reserve;
+  const { reserve = Math.max(ownReserve, isNew ? recommended : 0), perCore = limit.perCore } = choices;
   const source = logicalProcessorsOf(choices) === undefined ? own : choices;
   const node = { memory, reserve, processors: logicalProcessorsOf(source), cores: source.cores };
   const planned = perCore ?? (isNew && stated?.processor_ratio === undefined ? usualPerCore : undefined);
@@ -176,7 +178,7 @@ export function usualMemory(cluster: Cluster, choices: SizingChoices): number {
   const totalMb = sizesMb.reduce((sum, mb) => sum + mb, 0);
   const largestMb = sizesMb.reduce((max, mb) => Math.max(max, mb), 0);
   const suitable = serverMemoryGb.find((gb) => {
-    const usableMb = (gb * sizeUnits.GB - recommendedReserve(gb * sizeUnits.GB)) / bytesPerMb;
+    const usableMb = (gb * sizeUnits.GB - recommendedReserve(gb * sizeUnits.GB, hasPool(cluster))) / bytesPerMb;
     return usableMb >= 2 * largestMb && Math.ceil(totalMb / usableMb) + failures <= maxProposed(gb);
   });
   return (suitable ?? Math.max(...serverMemoryGb)) * sizeUnits.GB;

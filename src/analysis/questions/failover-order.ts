@@ -3,6 +3,7 @@ import { membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
 import { recommendedReserve } from '../../model/memory';
+import { hasPool } from '../../model/pools';
 import { findMoreMemory } from '../capacity/missing-hardware';
 import type { Outcome } from '../failures/outcome';
 import { groupMemoryMb } from '../placement/snapshot';
@@ -99,7 +100,7 @@ function* findMemory(
       .map(({ element, value }) => ({
         element,
         attribute: 'memory_reserve',
-        value: recommendedReserve(Number(value)),
+        value: recommendedReserve(Number(value), hasPool(cluster)),
       }));
     return !(yield* trial([...changes, ...reserves]));
   });

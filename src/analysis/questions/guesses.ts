@@ -8,7 +8,7 @@ import { type FaultKind, type LocationKind, locationKinds } from '../../model/ki
 import type { Location } from '../../model/locations';
 import { bytesPerMb, recommendedReserve } from '../../model/memory';
 import { namesWithSeveralAddresses } from '../../model/reconnect';
-import { poolsOf } from '../../model/pools';
+import { hasPool, poolsOf } from '../../model/pools';
 import { usualPerCore } from '../../model/processors';
 import { hasReplicaElsewhere } from '../../model/replica-subnets';
 import { sitesOfNodes } from '../../model/sites';
@@ -187,7 +187,7 @@ export const guesses: readonly Guess[] = [
     attribute: 'memory_reserve',
     about: 'memory',
     elements: (cluster) => (initiallyRunningMachines(cluster).length > 0 ? cluster.nodes.all : []),
-    cautious: ({ values }) => recommendedReserve(values.memory ?? 0),
+    cautious: ({ values }, cluster) => recommendedReserve(values.memory ?? 0, hasPool(cluster)),
     question: (names) => `How much memory does Windows itself need on ${names}?`,
   }),
   guess({

@@ -6,7 +6,7 @@ import { countOf } from '../../util/text';
 import type { Version } from '../../language/schema/version';
 import type { Draft } from './draft';
 import { withoutDanglingReferences } from './cluster/cluster';
-import { withInfrastructure } from './infrastructure';
+import { includesPool, withInfrastructure } from './infrastructure';
 import type { InventoryMachine } from './inventory/elements';
 import type { NewStorageKind } from './new-storage';
 import type { Remark, ImportReport } from './remark';
@@ -83,8 +83,12 @@ function newNodeNames({ first = 'HV01', count }: NewHosts): readonly string[] {
 }
 
 /** Returns the host of each virtual machine if these hosts are exactly the new nodes, and each has enough memory. */
-export function keptOwners(machines: readonly InventoryMachine[], hosts: NewHosts): readonly (string | undefined)[] {
-  const { memory = 0, reserve = recommendedReserve(memory) } = hosts;
+export function keptOwners(
+  machines: readonly InventoryMachine[],
+  hosts: NewHosts,
+  hasPool: boolean,
+): readonly (string | undefined)[] {
+  const { memory = 0, reserve = recommendedReserve(memory, hasPool) } = hosts;
   const byHost = groupBy(
     machines.filter(({ host }) => host !== undefined),
     ({ host }) => host?.toLowerCase(),
@@ -107,7 +111,7 @@ export function withNewHosts(
   report: ImportReport,
 ): readonly Draft[] {
   const { count, cores, processors = cores && 2 * cores } = hosts;
-  const reserve = hosts.reserve ?? (hosts.memory && recommendedReserve(hosts.memory));
+  const reserve = hosts.reserve ?? (hosts.memory && recommendedReserve(hosts.memory, includesPool(drafts)));
   if (hosts.reserve === undefined && reserve !== undefined)
     report.add(
       'assumed',

@@ -109,8 +109,7 @@ export function withInfrastructure(
   const isUseful = nodes.length > 1 && (nodes.length % 2 === 0 || isAtLeast(version, '2012R2'));
   const [settings, ...servers] = isUseful ? withWitness(cluster, others, report) : [cluster];
   const found = blocks.filter(({ keyword }) => keyword === 'network');
-  const hasStorageNetworks =
-    found.length === 0 && others.some(({ values }) => values?.['kind'] === 'storage_spaces_direct');
+  const hasStorageNetworks = found.length === 0 && includesPool(others);
   const ofStorage = hasStorageNetworks ? storageNetworks : [];
   const networks = networksOf(found, hasStorageNetworks);
   const names = networks.map(({ label = '' }) => label);
@@ -130,4 +129,8 @@ export function withInfrastructure(
     ...ofStorage.map(({ network }) => network),
     ...others.filter(({ keyword }) => keyword !== 'node'),
   ];
+}
+
+export function includesPool(drafts: readonly Draft[]): boolean {
+  return drafts.some(({ values }) => values?.['kind'] === 'storage_spaces_direct');
 }

@@ -14,6 +14,7 @@ import type { Progress } from '../../analysis/progress';
 import { sizeUnits } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, formatMemory, recommendedReserve } from '../../model/memory';
+import { hasPool } from '../../model/pools';
 import { coresOf } from '../../model/processors';
 import type { AlternativeRow, CapacityAlternatives, NodeSizeView } from '../../protocol/capacity';
 import { distinct, present } from '../../util/arrays';
@@ -100,7 +101,7 @@ export function listAlternatives(
 function isPlannedAsNew(needed: HostsNeeded, usual: readonly HostsNeeded[]): boolean {
   const { memory, reserve } = needed.node;
   const isAlike = coresOf(needed.node) !== undefined && usual.every((one) => perCoreOf(one) === perCoreOf(needed));
-  return isAlike && reserve >= recommendedReserve(memory);
+  return isAlike && reserve >= recommendedReserve(memory, hasPool(needed.built));
 }
 
 /** Returns `768 GB` or `5.25 TB`. */

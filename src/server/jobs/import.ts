@@ -27,6 +27,7 @@ import { isVersion, versions } from '../../language/schema/version';
 import { writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { readDesign, type Design } from '../../model/design';
+import { includesPool } from '../../interchange/import/infrastructure';
 import { recommendedReserve } from '../../model/memory';
 import { sizingForm } from '../../presentation/capacity/form';
 import { reviewVerdict } from '../../presentation/capacity/verdict';
@@ -40,6 +41,7 @@ import type {
   PageVerdictView,
   RefusedInput,
 } from '../../protocol/interchange';
+import { lazy } from '../../util/memoize';
 import { runToEnd } from '../../util/slices';
 import { formatCount } from '../../util/text';
 
@@ -104,8 +106,9 @@ function completeHosts(
   const { failures, perCore, growth } = choice.sizing;
   const planning = { tolerates: failures, perCore, growth };
   const size = { memory: inBytes(choice.memory), reserve: inBytes(choice.reserve), cores: choice.cores ?? undefined };
+  const onPlaceholders = lazy(() => importWith({ ...placeholder, ...planning }));
   const propose = (): HostsNeeded => {
-    const imported = designIn(writeImport(importWith({ ...placeholder, ...planning }))).cluster;
+    const imported = designIn(writeImport(onPlaceholders())).cluster;
     // The nested volumes of the two placeholders would allow no other number of nodes.
     const cluster = hasNewPool
       ? withPoolVolumeValues(imported, ({ values }) => ({ ...values, resiliency: undefined }))
@@ -126,7 +129,7 @@ function completeHosts(
     ...planning,
     count: choice.count ?? proposed?.count ?? placeholder.count,
     memory,
-    reserve: size.reserve ?? recommendedReserve(memory),
+    reserve: size.reserve ?? recommendedReserve(memory, hasNewPool || includesPool(onPlaceholders().drafts)),
     processors: undefined,
     cores: size.cores ?? (proposed?.count === undefined ? undefined : proposed.node.cores),
     first: choice.first ?? undefined,

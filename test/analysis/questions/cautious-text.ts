@@ -10,7 +10,7 @@ import { bytesPerMb, recommendedReserve } from '../../../src/model/memory';
 import { homeNodesOf } from '../../../src/model/needs/data-places';
 import { providersOfWitness } from '../../../src/model/needs/storage';
 import { reaches } from '../../../src/model/owners';
-import { isPool } from '../../../src/model/pools';
+import { hasPool, isPool } from '../../../src/model/pools';
 import { isSharePath } from '../../../src/model/quorum';
 import { siteOf, sitesOfNodes } from '../../../src/model/sites';
 import { type AnyElement, isStated } from '../../../src/model/stated';
@@ -106,7 +106,9 @@ export function withCautiousText(design: Design, choice: number, withTimes = tru
     ...nodes.all.flatMap((node) =>
       write(node, {
         boot_time: '5m',
-        memory_reserve: size(Math.max(node.values.memory_reserve, recommendedReserve(node.values.memory ?? 0))),
+        memory_reserve: size(
+          Math.max(node.values.memory_reserve, recommendedReserve(node.values.memory ?? 0, hasPool(cluster))),
+        ),
       }),
     ),
     ...servers.all.flatMap((server) => write(server, { boot_time: '5m', ...locationOf(cluster, server, choice) })),

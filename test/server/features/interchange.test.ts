@@ -66,7 +66,7 @@ describe('the review of an import', () => {
   });
 
   it('proposes more than two nodes for a pool that needs them', () => {
-    expect(review([six], { hosts: hosts(null, 48), hasPool: true })).toMatchObject({ hosts: { count: 4 } });
+    expect(review([six], { hosts: hosts(null, 60), hasPool: true })).toMatchObject({ hosts: { count: 4 } });
   });
 
   it('proposes larger nodes if they take fewer cores and no more memory', () => {

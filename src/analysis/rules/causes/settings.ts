@@ -6,6 +6,7 @@ import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import { folderOf, isAvailabilityGroup, type Replica } from '../../../model/elements';
 import { formatMemory, machineMb, memoryAttribute, nodeMb, recommendedReserve } from '../../../model/memory';
+import { hasPool } from '../../../model/pools';
 import { failsWith } from '../../../model/needs/failures';
 import { disksUsedBy } from '../../../model/needs/storage';
 import { ownerListsOf, startingMachines } from '../../../model/owners';
@@ -38,13 +39,14 @@ const nodeMemory: CauseSource = ({ cluster, remainingNodes }) =>
     const usual = Math.min(...others.map(({ values }) => values.memory ?? 0));
     if (others.length > 0 && memory < usual)
       return wrongValue(node, 'memory', writeSize(usual), `${node.name} has less memory than any other node.`);
-    if (4 * reserve <= memory) return [];
+    const recommended = recommendedReserve(memory, hasPool(cluster));
+    if (4 * reserve <= memory || (hasPool(cluster) && nodeMb(node) > 0 && reserve <= recommended)) return [];
     if (!isStated(cluster, node, 'memory_reserve') || memory < sizeUnits.GB)
       return nodeMb(node) > 0
         ? []
         : { element: node, attribute: 'memory', message: `${node.name} has no memory beyond its reserve.` };
     const message = `${node.name} reserves more than a quarter of its memory.`;
-    return wrongValue(node, 'memory_reserve', writeSize(recommendedReserve(memory)), message);
+    return wrongValue(node, 'memory_reserve', writeSize(recommended), message);
   });
 
 const largeMachines: CauseSource = ({ remainingNodes, groups }) =>

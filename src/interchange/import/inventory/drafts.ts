@@ -249,7 +249,8 @@ export function inventoryDrafts(
   const names = nodeNames(hosts);
   const staying: typeof names = newHosts ? new Map() : names;
   const storage = new InventoryStorage(inventory, newHosts, report, planned?.storage, planned?.version);
-  const owners = newHosts && hosts.length === 0 ? keptOwners(inventory.machines, newHosts) : [];
+  const hasPool = planned?.storage === 'storage_spaces_direct';
+  const owners = newHosts && hosts.length === 0 ? keptOwners(inventory.machines, newHosts, hasPool) : [];
   const groups = withTargets(inventory.machines, groupBlocks(inventory, staying, owners, storage, report), report);
   for (const [host, label] of staying) {
     const own = [
