@@ -236,15 +236,23 @@ function claimAnswering(run: RunRecord, subject: Subject, claim: Claim): Claim {
   };
 }
 
+/** Returns the virtual machine of a subject, or those of a role that are meant to run. */
+function machinesOfSubject(cluster: Cluster, subject: Subject): readonly Subject[] {
+  const group = subject.kind === 'group' ? cluster.groups.get(subject.name.toLowerCase()) : undefined;
+  if (!group) return [machineSubject(cluster, subject) ?? []].flat();
+  return machinesOf(group)
+    .filter(({ values }) => values.state === 'running')
+    .map(({ name }) => subjectOf('virtual_machine', name));
+}
+
+function hasBootingMachine(state: ClusterState, machines: readonly Subject[]): boolean {
+  return machines.some(({ kind, name }) => state.get(kind, name, 'state') === 'starting');
+}
+
 /** Returns the claim that a subject is online or serving for its clients too, whatever the cluster still reports. */
 function claimInService(run: RunRecord, subject: Subject, claim: Claim): Claim {
   const { cluster } = run;
-  const group = subject.kind === 'group' ? cluster.groups.get(subject.name.toLowerCase()) : undefined;
-  const machines = group
-    ? machinesOf(group)
-        .filter(({ values }) => values.state === 'running')
-        .map(({ name }) => subjectOf('virtual_machine', name))
-    : [machineSubject(cluster, subject) ?? []].flat();
+  const machines = machinesOfSubject(cluster, subject);
   const isStalled = createStallCheck(run, [subject, ...machines]);
   const problemIn = (state: ClusterState, time_ms: number): string | undefined => {
     const states = [
@@ -260,7 +268,7 @@ function claimInService(run: RunRecord, subject: Subject, claim: Claim): Claim {
     describe: (state, time_ms) => {
       const problem = claim.holds(state, time_ms) ? problemIn(state, time_ms) : undefined;
       const reported = claim.describe(state, time_ms);
-      const isBooting = machines.some(({ kind, name }) => state.get(kind, name, 'state') === 'starting');
+      const isBooting = hasBootingMachine(state, machines);
       return problem === undefined
         ? `${reported}${isBooting && claim.holds(state, time_ms) ? ' (still booting)' : ''}`
         : `${problem}, although reported as ${reported}`;
@@ -392,6 +400,18 @@ function describeUnreported(
   return `It only tests what the cluster reports. ${subject.name}: ${found.detail}. To test what clients get, use 'expect no outage of' or 'expect outage of … below'.`;
 }
 
+/** Checks whether a subject that is expected to be online is still booting at the latest time that is allowed. */
+function isBootingAtDeadline(run: RunRecord, { statement: { term, time }, since_ms }: TimedExpectation): boolean {
+  if (term?.kind !== 'state' || term.state.text !== 'online' || !time || time.kind === 'always') return false;
+  const subject = findSubject(run.cluster, term.subject);
+  const machines = subject ? machinesOfSubject(run.cluster, subject) : [];
+  if (machines.length === 0) return false;
+  const deadline_ms = windowOf(time, since_ms, run.end_ms).to_ms;
+  for (const { to_ms, state } of run.log.periods(run.initial))
+    if (to_ms > deadline_ms) return hasBootingMachine(state, machines);
+  return false;
+}
+
 /** What has ended a run while more would have happened, and when. */
 export interface RunLimit {
   readonly kind: 'events' | 'time';
@@ -435,5 +455,12 @@ export function checkExpectations(
   const note = judgement?.passed
     ? (describeUnreported(run, expectation) ?? describeUncounted(run, expectation, input))
     : undefined;
-  return { text, place, ...(judgement ?? unknown), ...(note !== undefined && { note }) };
+  const isStillBooting = judgement?.passed === true && isBootingAtDeadline(run, expectation);
+  return {
+    text,
+    place,
+    ...(judgement ?? unknown),
+    ...(isStillBooting && { isStillBooting }),
+    ...(note !== undefined && { note }),
+  };
 }

@@ -37,3 +37,6 @@ export function setQuorum(
   if (witness === undefined && ownWitness) edits.push(removeStatement(declaration, ownWitness.span));
   return edits;
 }
+
+/** The path of a file share witness, for the user to fill in. */
+export const shareSnippet = '"\\\\\\\\${1:server}\\\\${2:share}"';

@@ -5,17 +5,17 @@ import { meansAll, type LooseLine, type Name } from './words';
 
 export type SubjectKind = (typeof subjectKinds)[number];
 
-const ofRoles = { up: 'online', down: ['offline', 'failed'] };
+/** Whoever expects a role to be up or back means its clients. It is `online` before its guest has booted. */
+const ofRoles = { up: 'serving', down: ['offline', 'failed'] };
 const ofServices = { up: 'serving', online: 'serving' };
 
 /** For each kind: states that it never has, with its own words for the same. */
 const ownStates: Readonly<Record<SubjectKind, Readonly<Record<string, string | readonly string[]>>>> = {
   node: { online: 'up', serving: 'up', offline: 'down', failed: 'down' },
-  // A network name can be online while its role is down.
-  resource: { ...ofRoles, up: 'serving' },
+  resource: ofRoles,
   group: ofRoles,
   virtual_machine: ofRoles,
-  disk: ofRoles,
+  disk: { ...ofRoles, up: 'online' },
   workload: ofServices,
   guest_cluster: ofServices,
   application: {
@@ -26,7 +26,7 @@ const ownStates: Readonly<Record<SubjectKind, Readonly<Record<string, string | r
   nlb_cluster: { ...ofServices, down: 'offline' },
 };
 
-/** Returns the words that a kind of element has for a state: a node is `up`, and a role `online`. */
+/** Returns the words that a kind of element has for a state: a node is `up`, and a disk `online`. */
 export function stateWordsFor(kind: SubjectKind | undefined, state: string): readonly string[] {
   return [(kind && ownStates[kind][state]) ?? state].flat();
 }
@@ -57,7 +57,9 @@ function stateTerm(subject: string, kind: SubjectKind | undefined, words: readon
     return `${subject} owned by ${node.written}`;
   const isSite = node?.kinds.includes('site') === true && !words.includes('node');
   const leading = isSite ? leadingToSite : leadingToNode;
-  const [state = node && 'online', ...others] = words.filter((word) => !(node && leading.has(word)));
+  const stated = words.filter((word) => !(node && leading.has(word)));
+  // What recovers or comes back is up, and so is what is only expected on a node.
+  const [state = node && 'up', ...others] = stated.map((word) => (word === 'repair' ? 'up' : word));
   if (state === undefined || others.length > 0 || !expectedStates.includes(state)) return undefined;
   if (node && !words.some((word) => leading.has(word))) return undefined;
   const [own, other] = stateWordsFor(kind, state);
@@ -65,28 +67,22 @@ function stateTerm(subject: string, kind: SubjectKind | undefined, words: readon
   return `${subject} ${own && !other ? own : state}${node ? ` ${on} ${node.written}` : ''}`;
 }
 
-/** Returns the end of an expectation that says when it is checked; undefined if that is not clear. */
-function periodOf({ keywords, times: [time] }: LooseLine): string | undefined {
-  if (keywords.includes('always')) return time ? undefined : ' always';
-  if (!time) return '';
-  if (time.after === 'below' || time.after === 'for') return undefined;
-  return ` ${time.after === 'at' ? 'at' : 'within'} ${time.text}`;
-}
-
-/** Returns the expectation, without `expect`, that a line stands for. Undefined if a word of it has no place there. */
-export function intendedExpectation(line: LooseLine): string | undefined {
+/**
+ * Returns the expectation, without `expect`, that a line stands for. Undefined if a word of it has no place there.
+ * `period`: the end of an expected state, such as ` within 5m`.
+ */
+export function intendedExpectation(line: LooseLine, period: string): string | undefined {
   const [name, node, ...more] = line.names;
   const [time] = line.times;
-  const period = periodOf(line);
   const all = line.keywords.filter((word) => word !== 'expect' && word !== 'always');
   if (more.length > 0) return undefined;
   if (!name) {
     const state = all.length === 2 && all[0] === 'cluster' ? clusterStates[all[1] ?? ''] : undefined;
-    return state === undefined || period === undefined ? undefined : `cluster ${state}${period}`;
+    return state === undefined ? undefined : `cluster ${state}${period}`;
   }
   if (meansAll(name)) {
     const areServing = (node?.key ?? 'services') === 'services' && all.every((word) => wordsOfServing.has(word));
-    return areServing && period !== undefined ? `all services serving${period}` : undefined;
+    return areServing ? `all services serving${period}` : undefined;
   }
   const kindAt = all.findIndex((word) => isSubjectKind(word) && !(node && word === 'node'));
   // A loose line has one word for workloads and applications.
@@ -102,5 +98,5 @@ export function intendedExpectation(line: LooseLine): string | undefined {
   }
   const declared = (['virtual_machine', ...subjectKinds] as const).find((kind) => name.kinds.includes(kind));
   const term = stateTerm(subject, written ?? declared, words, node);
-  return term === undefined || period === undefined ? undefined : term + period;
+  return term === undefined ? undefined : term + period;
 }

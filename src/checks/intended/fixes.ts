@@ -41,7 +41,7 @@ import { withDefaultOfOtherFile } from './other-defaults';
 import { isFailback, readingsOfComma, splitFailbackWindow, splitMemoryRange } from './quantities';
 import { namesOtherKind, quoteDeclaredName, splitNames } from './references';
 import { labelFixes, otherMeanings, rewrittenAttribute, unknownBlockFixes } from './rewrites';
-import { asWitness, keepingWitnessKind, withoutWitnessKind } from './witness';
+import { asWitness, keepingWitnessKind, withoutWitnessKind, witnessNameFixes } from './witness';
 
 function nestingAt({ declaration, span }: Place): Nesting | undefined {
   let nesting: Nesting | undefined;
@@ -210,6 +210,8 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
         ...removeDefaultValue(nesting[0], item),
       ];
     if (item?.kind === 'attribute' && code === 'language/unknown-attribute') {
+      const ofWitness = witnessNameFixes(cluster, nesting[0], item);
+      if (ofWitness) return ofWitness;
       const rewritten = fixes.length === 0 && rewrittenAttribute(cluster, nesting, item);
       if (rewritten) return rewritten;
       const others = fixes.some(({ preferred }) => preferred) ? [] : otherMeanings(cluster, nesting, item);

@@ -126,6 +126,16 @@ function statesAttribute({ keyword, items }: Block, name: string, { span }: Misp
 
 const maxTargets = 5;
 
+/** The resources that a role exists for. */
+const mainResources: ReadonlySet<string> = new Set([
+  'virtual_machine',
+  'file_server',
+  'resource',
+  'generic_service',
+  'generic_application',
+  'generic_script',
+]);
+
 /** A value that is there already is never replaced. If several blocks are equally near, no fix is preferred. */
 function moveFixes(cluster: Cluster, nesting: Nesting, misplaced: Misplaced): readonly Fix[] {
   const [own] = nesting;
@@ -187,6 +197,26 @@ export function attributeMoves(cluster: Cluster, nesting: Nesting, attribute: At
     return moveFixes(cluster, nesting, asQuorumAttribute(declaration, span, value));
   const rest = `${key ? `${textOf(key.span)} ` : ''}= ${textOf(value.span)}`;
   return moveFixes(cluster, nesting, { span, name: name.text, rest, value });
+}
+
+/**
+ * Returns the fixes for the possible owners of a role. Those of any resource restrict the whole role, but an address
+ * can be one of several, and an availability group has those of its replicas.
+ */
+export function possibleOwnersMoves(cluster: Cluster, [role]: Nesting, { value, span }: Attribute): readonly Fix[] {
+  const { declaration } = role;
+  if (!value || containsComment(declaration, span)) return [];
+  const name = 'possible_owners';
+  const misplaced = { span, name, rest: `= ${declaration.text.slice(value.span.start, value.span.end)}`, value };
+  const targets = innerBlocks(role).flatMap((at) => targetIn(at, name));
+  if (targets.some(({ at }) => statesAttribute(at.block, name, misplaced))) return [];
+  const keywordOf = ({ at }: Target): string => at.block.keyword.text;
+  const restricting = targets.filter((target) => !['ip_address', 'availability_group'].includes(keywordOf(target)));
+  const main = restricting.findLast((target) => mainResources.has(keywordOf(target))) ?? restricting.at(-1);
+  if (!main || !accepts(cluster, declaration, main, value)) return [];
+  return [
+    { title: `Move ${name} to ${describeTarget(main)}`, preferred: true, edits: moveEdits(role, misplaced, main) },
+  ];
 }
 
 /** Returns the fixes for `witness "\\FS\Witness"` or `quorum Disk1`, which have the form of a block. */

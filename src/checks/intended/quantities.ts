@@ -30,16 +30,19 @@ function textOf({ value }: Attribute): string {
 /** `memory = 8GB-32GB` does not say with how much memory the virtual machine starts, so the user decides. */
 export function splitMemoryRange(at: BlockAt, attribute: Attribute): readonly Fix[] {
   const text = textOf(attribute);
-  if (at.block.keyword.text !== 'virtual_machine' || attribute.name.text !== 'memory' || !isRange(text)) return [];
+  const isMemory = /^(?:dynamic_?)?memory$/i.test(attribute.name.text);
+  if (at.block.keyword.text !== 'virtual_machine' || !isMemory || !isRange(text)) return [];
   const [least = 0, most = 0, third] = figuresIn(text).map(({ value, unit = '' }) => value * (bytesOf(unit) ?? 0));
   if (least === 0 || least >= most || third !== undefined) return [];
   const range = { minimum_memory: writeSize(least), maximum_memory: writeSize(most) };
+  const hasStartupMemory = (attributeIn(at.block, 'memory') ?? attribute) !== attribute;
+  if (hasStartupMemory) return split(at, attribute, range, true);
   return Object.values(range).flatMap((memory) => split(at, attribute, { memory, ...range }, false));
 }
 
-/** Returns the fix for `22-6` or `"22:00-06:00"`. Windows only has whole hours. */
+/** Returns the fix for `22-6`, `"22:00-06:00"` or `between 22 and 6`. Windows only has whole hours. */
 export function splitFailbackWindow(at: BlockAt, attribute: Attribute): readonly Fix[] {
-  const hours = /^0?(1?\d|2[0-3])(?::00)? *(?:[-–]|\.\.|to) *0?(1?\d|2[0-3])(?::00)?$/;
+  const hours = /^(?:between |from )?0?(1?\d|2[0-3])(?::00)? *(?:[-–]|\.\.|to|and|until) *0?(1?\d|2[0-3])(?::00)?$/;
   const [, start, end] = hours.exec(textOf(attribute)) ?? [];
   if (start === undefined || end === undefined) return [];
   const window = { failback_window_start: start, failback_window_end: end };

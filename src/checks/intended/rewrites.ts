@@ -5,7 +5,13 @@ import { blockSchema } from '../../language/schema/schema';
 import { writeName, writeString } from '../../language/tokens';
 import type { Attribute, Value } from '../../language/tree';
 import { readAddress, readSubnet } from '../../model/addresses';
-import { adviceForAttribute, certainBlock, isModelled, isWordForBlock } from '../../model/bind/suggestions';
+import {
+  adviceForAttribute,
+  certainBlock,
+  isModelled,
+  isWordForBlock,
+  specialBlock,
+} from '../../model/bind/suggestions';
 import { adviceForWord, normalizeWord, type Rewrite } from '../../model/bind/usual-words';
 import type { Cluster } from '../../model/cluster';
 import { antiAffinityClassesOf } from '../edits/anti-affinity';
@@ -25,9 +31,9 @@ import { insertBeside, replaceBy } from './beside';
 import { blockMoves } from './block-moves';
 import { asComment } from './comment';
 import { drivesToPool } from './drives';
-import type { Nesting } from './misplaced';
+import { possibleOwnersMoves, type Nesting } from './misplaced';
 import { dependOn, type NewResource } from './providers';
-import { asReconnectTime, splitFailbackWindow } from './quantities';
+import { asReconnectTime, splitFailbackWindow, splitMemoryRange } from './quantities';
 import { witnessFixes } from './witness';
 
 /** An attribute that its block does not have. */
@@ -98,6 +104,25 @@ function asNetworkName(unknown: Unknown): readonly Fix[] {
       : { keyword: 'network_name', name },
   );
   return asResources(unknown, 'Change to a network_name', resources);
+}
+
+function byChoice(fixes: readonly Fix[]): readonly Fix[] {
+  return fixes.map((fix) => ({ ...fix, preferred: false }));
+}
+
+/** Writes the main resource for `type = sql server`. Not preferred, because it still lacks its dependencies. */
+function asMainResource(unknown: Unknown): readonly Fix[] {
+  const word = textsOf(unknown.attribute.value).join();
+  const { label, items } = unknown.nesting[0].block;
+  const keyword = certainBlock(word, 'group');
+  const isDeclared = items.some(
+    (item) => item.kind === 'block' && certainBlock(item.keyword.text, 'group') === keyword,
+  );
+  const special = specialBlock(word, 'group');
+  if (keyword === undefined || !label || isDeclared || (!special && keyword !== 'file_server')) return [];
+  const body = special ? `${special.attribute} = ${special.value}` : '';
+  const title = `Write a ${keyword}${special ? ` with ${body}` : ''}`;
+  return byChoice(asResources(unknown, title, [{ keyword, name: `${label.text} ${word}`, body }]));
 }
 
 /** A Cluster Shared Volume belongs to no role. */
@@ -190,12 +215,13 @@ function removed({ nesting: [own], attribute }: Unknown): readonly Fix[] {
   return [{ title: 'Remove it', preferred: true, edits: [removeKeepingComments(own.declaration, attribute.span)] }];
 }
 
-/** Removes `dynamic_memory` or `static_memory` if the virtual machine already says the same. */
-function withoutKindOfMemory(unknown: Unknown): readonly Fix[] {
+/** Splits the range of `dynamic_memory`, or removes a yes or no if the virtual machine already says the same. */
+function asKindOfMemory(unknown: Unknown): readonly Fix[] {
   const { cluster, nesting, attribute } = unknown;
   const values = cluster.virtualMachines.get(nesting[0].block.label?.text.toLowerCase())?.values;
   const text = textsOf(attribute.value).join();
-  if (!values || !isYesOrNo(text)) return [];
+  if (!isYesOrNo(text)) return splitMemoryRange(nesting[0], attribute);
+  if (!values) return [];
   const meansDynamic = isNo(text) === /static/i.test(attribute.name.text);
   const isDynamic = values.minimum_memory !== undefined || values.maximum_memory !== undefined;
   return meansDynamic === isDynamic ? removed(unknown) : [];
@@ -289,10 +315,13 @@ const rewrites: Readonly<Record<Rewrite, (unknown: Unknown) => readonly Fix[]>> 
   'passthrough disks': asPassthroughDisks,
   replicas: asReplicas,
   owner: asOwner,
+  'possible owners': ({ cluster, nesting, attribute }) => possibleOwnersMoves(cluster, nesting, attribute),
+  'kind of role': asMainResource,
+  'name of role': (unknown) => byChoice(asNetworkName(unknown)),
   cores: asCores,
   drives: ({ cluster, attribute }) => drivesToPool(cluster, attribute),
   'prefix length': asPrefixLength,
-  'dynamic memory': withoutKindOfMemory,
+  'dynamic memory': asKindOfMemory,
   domain: asDomain,
   'failback window': ({ nesting: [own], attribute }) =>
     own.block.keyword.text === 'group' ? splitFailbackWindow(own, attribute) : [],

@@ -1,105 +1,103 @@
 /** Writes the lines of a scenario that have an error as they were probably meant, and where. */
 
-import type { Declaration, Fix, Place } from '../../language/declaration';
+import type { Declaration, Edit, Fix, Place } from '../../language/declaration';
 import { lex } from '../../language/lexer';
 import { parseAction } from '../../language/parser/parse';
-import { durationUnits, writeDuration } from '../../language/schema/units';
 import type { Span } from '../../language/span';
 import type { Block, Item } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
-import { containsComment, insertStatements, removeKeepingComments, removeStatement } from '../edits/text';
+import { containsComment, insertion, insertStatements, removeKeepingComments, removeStatement } from '../edits/text';
 import { intendedActions } from './action';
 import { intendedExpectation, isExpectation } from './expectation';
-import { readLoosely, waitOf, type LooseLine, type Time } from './words';
+import { EarlierLines, impliedPeriod, intendedPeriods, type ActionTime, type Position } from './timeline';
+import { readLoosely, waitOf, type LooseLine } from './words';
 
-/** Time until an action without a time that has to follow another. Most failovers have ended by then. */
-const usualPause_ms = 10 * durationUnits.m;
-
-function isFromStart({ after }: Time): boolean {
-  return after !== 'after' && after !== 'within';
+/** What a line can stand for. `isCertain`: nothing but the first text can be meant. */
+interface Intended {
+  readonly texts: readonly string[];
+  readonly isCertain: boolean;
 }
 
-/** What the lines above a line have done. An action without a time depends on it. */
-class EarlierLines {
-  private last_ms: number | undefined;
-  /** When the expectations since the last action end; undefined if there are none. */
-  private expected_ms: number | undefined;
-  /** The sum of the waits since the last action; undefined if there are none. */
-  private waited_ms: number | undefined;
-  /** False after a line that may let time pass, but was not understood. */
-  isTimeKnown = true;
-  private readonly actions = new Map<string, { readonly verb: string; readonly time_ms: number }>();
-
-  actionOn({ names }: LooseLine): { readonly verb: string; readonly time_ms: number } | undefined {
-    return this.actions.get(names[0]?.key ?? '');
-  }
-
-  /** Without a time, an action happens together with the one above, unless that must have its effect first. */
-  timeOf(line: LooseLine): { readonly ms: number; readonly text: string } {
-    const [time] = line.times;
-    if (time && (isFromStart(time) || this.now_ms === 0)) return time;
-    const ms = time ? this.now_ms + time.ms : this.usualTimeOf(line);
-    return { ms, text: writeDuration(ms) };
-  }
-
-  private usualTimeOf(line: LooseLine): number {
-    if (this.last_ms === undefined || this.waited_ms !== undefined) return this.now_ms;
-    const pause_ms = this.actionOn(line)?.time_ms === this.last_ms ? usualPause_ms : 0;
-    return this.expected_ms ?? this.last_ms + pause_ms;
-  }
-
-  /** The time of the last action, with the waits after it. */
-  get now_ms(): number {
-    return (this.last_ms ?? 0) + (this.waited_ms ?? 0);
-  }
-
-  addWait(ms: number): void {
-    this.waited_ms = (this.waited_ms ?? 0) + ms;
-  }
-
-  addAction(line: LooseLine, verb: string, time_ms: number): void {
-    if (line.times.some(isFromStart)) this.isTimeKnown = true;
-    this.waited_ms = undefined;
-    this.actions.set(line.names[0]?.key ?? '', { verb, time_ms });
-    this.last_ms = time_ms;
-    this.expected_ms = undefined;
-  }
-
-  addExpectation({ times: [time] }: LooseLine): void {
-    const end = time?.after === 'at' ? time.ms : (this.last_ms ?? 0) + (time?.ms ?? usualPause_ms);
-    this.expected_ms = Math.max(end, this.expected_ms ?? 0);
-  }
+function hasOnlyDeclaredNames({ names }: LooseLine): boolean {
+  return names.every(({ kinds }) => kinds.length > 0);
 }
 
-function intendedLines(line: LooseLine, text: string, earlier: EarlierLines): readonly string[] {
+/** Reads a line as an action, and adds it to the earlier lines. `time` is undefined if the line does not fit one. */
+function readAction(line: LooseLine, earlier: EarlierLines): Intended & { readonly time?: ActionTime } {
   const [written, second] = line.times;
-  if (isExpectation(line, text)) {
-    if (second) return [];
-    earlier.addExpectation(line);
-    const expectation = intendedExpectation(line);
-    return expectation === undefined ? [] : [`expect ${expectation}`];
-  }
-  const wait_ms = waitOf(line);
-  if (wait_ms !== undefined) {
-    earlier.addWait(wait_ms);
-    return [];
-  }
   const actions = intendedActions(line, earlier.actionOn(line)?.verb);
   // `for 5m` is a length, which no action has.
   const hasLength = second !== undefined || written?.after === 'for' || written?.after === 'below';
   if (hasLength || (actions.length === 0 && written && written.after !== 'at')) {
     earlier.isTimeKnown = false;
-    return [];
+    return { texts: [], isCertain: false };
   }
   const time = earlier.timeOf(line);
-  earlier.addAction(line, parseAction(actions[0] ?? '').statement.action?.verb ?? '', time.ms);
-  return actions.map((action) => `at ${time.text} ${action}`);
+  earlier.addAction(line, parseAction(actions[0] ?? '').statement.action?.verb ?? '', time);
+  const texts = actions.map((action) => `at ${time.text} ${action}`);
+  return { texts, isCertain: texts.length === 1 && hasOnlyDeclaredNames(line), time };
 }
 
-function isCertain({ names, times, keywords }: LooseLine, intended: readonly string[]): boolean {
-  // What is expected after 5m can be meant from then on, which `within` does not check.
-  const isOpen = times[0]?.after === 'after' && keywords.includes('expect');
-  return !isOpen && intended.length === 1 && names.every(({ kinds }) => kinds.length > 0);
+function readExpectation(line: LooseLine, position: Position): Intended {
+  if (line.times.length > 1) return { texts: [], isCertain: false };
+  // An outage is about the whole run.
+  const { periods, isCertain } = line.keywords.includes('outage')
+    ? { periods: [''], isCertain: true }
+    : intendedPeriods(line, position);
+  const texts = periods.flatMap((period) => intendedExpectation(line, period) ?? []).map((text) => `expect ${text}`);
+  return { texts, isCertain: isCertain && hasOnlyDeclaredNames(line) };
+}
+
+/** A line of a scenario. `line` is undefined if it cannot be read loosely. */
+interface Statement {
+  readonly item: Item;
+  readonly text: string;
+  readonly line: LooseLine | undefined;
+}
+
+interface Expectation extends Statement, Omit<Position, 'next_ms'> {
+  readonly isTimeKnown: boolean;
+}
+
+/** The waits and expectations between two actions, and the action that ends them. */
+interface Section {
+  readonly waits: Item[];
+  readonly expectations: Expectation[];
+  /** When the waits are over; undefined if that is not known. */
+  end_ms?: number | undefined;
+  action?: Statement & Intended & { readonly time?: ActionTime };
+}
+
+function readSections(
+  cluster: Cluster,
+  declaration: Declaration,
+  items: readonly Item[],
+  earlier: EarlierLines,
+): readonly Section[] {
+  const sections: Section[] = [];
+  let section: Section = { waits: [], expectations: [] };
+  for (const item of items) {
+    if (item.kind !== 'at' && item.kind !== 'expect') continue;
+    const text = declaration.text.slice(item.span.start, item.span.end);
+    const line = readLoosely(text, cluster);
+    const wait_ms = line && waitOf(line);
+    if (item.kind === 'expect' || (line && isExpectation(line, text))) {
+      const { last_ms = 0, waited_ms, isTimeKnown } = earlier;
+      section.expectations.push({ item, text, line, since_ms: last_ms, waited_ms, isTimeKnown });
+      if (line) earlier.addExpectation(line);
+    } else if (wait_ms !== undefined) {
+      earlier.addWait(wait_ms);
+      section.waits.push(item);
+      section.end_ms = earlier.isTimeKnown ? earlier.now_ms : undefined;
+    } else {
+      if (!line) earlier.isTimeKnown = false;
+      const intended = line ? readAction(line, earlier) : { texts: [], isCertain: false };
+      const action = { item, text, line, ...intended, isCertain: intended.isCertain && earlier.isTimeKnown };
+      sections.push({ ...section, action });
+      section = { waits: [], expectations: [] };
+    }
+  }
+  return [...sections, section];
 }
 
 /**
@@ -108,54 +106,97 @@ function isCertain({ names, times, keywords }: LooseLine, intended: readonly str
  */
 export function actionBelow(cluster: Cluster, declaration: Declaration, above: readonly Item[], typed: string): string {
   const earlier = new EarlierLines();
-  for (const { kind, span } of above) {
-    const text = declaration.text.slice(span.start, span.end);
-    const line = kind === 'at' || kind === 'expect' ? readLoosely(text, cluster) : undefined;
-    if (line) intendedLines(line, text, earlier);
-  }
+  readSections(cluster, declaration, above, earlier);
   const line = readLoosely(typed, cluster);
   if (!line) return typed;
   const timed = line.times.length === 0 ? `at ${earlier.timeOf(line).text} ${typed}` : typed;
-  const intended = intendedLines(line, typed, earlier);
-  return (isCertain(line, intended) && lex(typed).comments.length === 0 ? intended[0] : undefined) ?? timed;
+  const { texts, isCertain } = readAction(line, earlier);
+  return (isCertain && lex(typed).comments.length === 0 ? texts[0] : undefined) ?? timed;
 }
 
-function removeWait(declaration: Declaration, { span }: Item): Fix {
-  const title = 'Remove the wait, which the time of the next action includes';
-  return { title, preferred: true, edits: [removeKeepingComments(declaration, span)] };
+/** The terms of expectations that are about the whole run, and not about a state at some time. */
+const wholeRunTerms: ReadonlySet<string> = new Set(['outage', 'no_outage', 'no_data_loss']);
+
+/** Returns the edits that give a time to the correct expectations of a section, which they only have by their place. */
+function impliedTimeEdits(declaration: Declaration, { expectations, action }: Section): readonly Edit[] {
+  return expectations.flatMap((expectation) => {
+    const { item } = expectation;
+    const isOpen = item.kind === 'expect' && item.term && !item.time && !wholeRunTerms.has(item.term.kind);
+    const period = isOpen ? impliedPeriod({ ...expectation, next_ms: action?.time?.ms }) : '';
+    return period === '' ? [] : insertion(declaration, item.span.end, period);
+  });
 }
 
-/** Returns the fixes for each line of a scenario that would be written differently. Each replaces the whole line. */
+/** Checks whether an expectation keeps its meaning without the waits above it, if it is given their time. */
+function canLoseWaits({ item, waited_ms }: Expectation): boolean {
+  if (waited_ms === undefined) return true;
+  if (item.kind !== 'expect' || !item.term) return false;
+  return !item.time || item.time.kind === 'at' || wholeRunTerms.has(item.term.kind);
+}
+
+function hasTimeFromStart({ line }: Statement): boolean {
+  return line?.times.some(({ after }) => after === 'at') === true;
+}
+
+/** The waits of a section say nothing more once the lines below them have times that include them. */
+function waitFixes(declaration: Declaration, section: Section): readonly Fix[] {
+  const { waits, expectations, end_ms, action } = section;
+  if (end_ms === undefined || !expectations.every(canLoseWaits)) return [];
+  const isIncluded = action
+    ? hasTimeFromStart(action) && (action.time?.ms ?? 0) >= end_ms
+    : expectations.some(({ waited_ms }) => waited_ms !== undefined);
+  if (!isIncluded) return [];
+  const times = impliedTimeEdits(declaration, section);
+  const title =
+    times.length > 0
+      ? 'Replace the wait by a time for each expectation'
+      : 'Remove the wait, which the time of the next line includes';
+  const removals = waits.map(({ span }) => removeKeepingComments(declaration, span));
+  return [{ title, preferred: true, edits: [...removals, ...times] }];
+}
+
+function replacements(declaration: Declaration, { item, text }: Statement, intended: Intended): readonly Fix[] {
+  if (intended.texts.includes(text) || containsComment(declaration, item.span)) return [];
+  return intended.texts.map((newText) => ({
+    title: `Change to ${newText}`,
+    preferred: intended.isCertain,
+    edits: [{ place: { declaration, span: item.span }, newText }],
+  }));
+}
+
+/** An action that only its place has put after the expectations above it gives them a time, unless waits do that. */
+function actionFixes(declaration: Declaration, section: Section): readonly Fix[] {
+  const { action, waits } = section;
+  if (!action) return [];
+  const times = waits.length > 0 || hasTimeFromStart(action) ? [] : impliedTimeEdits(declaration, section);
+  return replacements(declaration, action, action).map((fix) => ({
+    ...fix,
+    title: action.time?.isGuess ? `${fix.title} (the time is a guess)` : fix.title,
+    edits: [...times, ...fix.edits],
+  }));
+}
+
+function expectationFixes(declaration: Declaration, expectation: Expectation, { action }: Section): readonly Fix[] {
+  const { line, waited_ms, isTimeKnown } = expectation;
+  if (!line) return [];
+  const { texts, isCertain } = readExpectation(line, { ...expectation, next_ms: action?.time?.ms });
+  const dependsOnTime = line.times.length === 0 ? waited_ms !== undefined : line.times[0]?.after === 'by';
+  return replacements(declaration, expectation, { texts, isCertain: isCertain && (isTimeKnown || !dependsOnTime) });
+}
+
+/** Returns the fixes for each line of a scenario that would be written differently. */
 export function statementFixes(
   cluster: Cluster,
   declaration: Declaration,
   scenario: Block,
 ): ReadonlyMap<Item, readonly Fix[]> {
-  const earlier = new EarlierLines();
   const fixes = new Map<Item, readonly Fix[]>();
-  let waits: Item[] = [];
-  for (const item of scenario.items) {
-    if (item.kind !== 'at' && item.kind !== 'expect') continue;
-    const text = declaration.text.slice(item.span.start, item.span.end);
-    const line = readLoosely(text, cluster);
-    if (line && waitOf(line) !== undefined) waits.push(item);
-    else {
-      // A wait says nothing more once the action below it has a time that includes it.
-      if (line?.times.some(({ after, ms }) => after === 'at' && ms >= earlier.now_ms) && item.kind === 'at')
-        for (const wait of waits) fixes.set(wait, [removeWait(declaration, wait)]);
-      waits = [];
-    }
-    if (!line && item.kind === 'at') earlier.isTimeKnown = false;
-    const intended = line ? intendedLines(line, text, earlier) : [];
-    if (!line || intended.includes(text) || containsComment(declaration, item.span)) continue;
-    fixes.set(
-      item,
-      intended.map((newText) => ({
-        title: `Change to ${newText}`,
-        preferred: isCertain(line, intended) && (earlier.isTimeKnown || isExpectation(line, text)),
-        edits: [{ place: { declaration, span: item.span }, newText }],
-      })),
-    );
+  for (const section of readSections(cluster, declaration, scenario.items, new EarlierLines())) {
+    const ofWaits = waitFixes(declaration, section);
+    for (const wait of section.waits) fixes.set(wait, ofWaits);
+    for (const expectation of section.expectations)
+      fixes.set(expectation.item, expectationFixes(declaration, expectation, section));
+    if (section.action) fixes.set(section.action.item, actionFixes(declaration, section));
   }
   return fixes;
 }

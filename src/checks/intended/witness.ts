@@ -1,13 +1,17 @@
 /** Fixes for other words for the witness, such as `disk_witness`. They must not change its kind. */
 
 import type { Edit, Finding, Fix, Place } from '../../language/declaration';
+import { blocks, mayContain } from '../../language/schema/schema';
 import { writeName, writeString } from '../../language/tokens';
 import type { Attribute } from '../../language/tree';
+import { truthOf } from '../../model/bind/read-value';
+import { attributeNamed } from '../../model/bind/suggestions';
 import type { Cluster } from '../../model/cluster';
 import { modelForWitness, witnessKinds } from '../../model/quorum';
 import { insertAfter, plainLines } from '../edits/new-blocks';
 import { newWitnessDisk } from '../edits/properties/witness';
-import { attributeIn, removeKeepingComments, type BlockAt } from '../edits/text';
+import { shareSnippet } from '../edits/quorum';
+import { attributeIn, containsComment, removeKeepingComments, type BlockAt } from '../edits/text';
 
 const nouns = { disk: 'disk witness', share: 'file share witness', account: 'cloud witness' } as const;
 
@@ -36,6 +40,44 @@ export function keepingWitnessKind(
   const disk = plainLines({ keyword: 'disk', label: value.text, attributes });
   const edits = [...fix.edits, insertAfter(storage, disk, true)];
   return [{ title: `${fix.title}, and declare disk ${value.text}`, preferred: false, edits }, ...asOtherKind];
+}
+
+/** What the user still has to fill in for each kind, with the snippet for it. */
+const missingNames = {
+  disk: { title: 'Write the name of the witness disk', snippet: '${1:disk}' },
+  share: { title: 'Write the path of the file share', snippet: shareSnippet },
+  account: { title: 'Write the name of a storage account', snippet: '"${1:account}"' },
+} as const;
+
+/** Returns the edits that replace an attribute by the witness; none if its block has one, or is not the place for it. */
+function witnessInPlaceOf({ block, declaration }: BlockAt, { span }: Attribute, witness: string): readonly Edit[] {
+  const isQuorum = block.keyword.text === 'quorum';
+  const hasQuorum = block.items.some((item) => item.kind === 'block' && item.keyword.text === 'quorum');
+  const isFree = isQuorum ? !attributeIn(block, 'witness') : mayContain(block.keyword.text, 'quorum') && !hasQuorum;
+  if (!isFree || containsComment(declaration, span)) return [];
+  const newText = isQuorum ? `witness = ${witness}` : `quorum { witness = ${witness} }`;
+  return [{ place: { declaration, span }, newText }];
+}
+
+/**
+ * Returns the fixes for `cloud_witness = true`, and for an account without quotation marks. As they are written, both
+ * would be the name of a disk. Undefined for any other attribute.
+ */
+export function witnessNameFixes(cluster: Cluster, at: BlockAt, attribute: Attribute): readonly Fix[] | undefined {
+  const { name, value } = attribute;
+  if (!value || !('text' in value) || attributeNamed(name.text, blocks.quorum) !== 'witness') return undefined;
+  const kind = kindNamedBy(name.text);
+  const isOn = truthOf(value.text);
+  if (isOn !== undefined) {
+    if (!isOn || !kind) return [];
+    const { title, snippet } = missingNames[kind];
+    const edits = witnessInPlaceOf(at, attribute, snippet);
+    return edits.length > 0 ? [{ title, preferred: false, snippet: true, edits }] : [];
+  }
+  if (kind !== 'account' || value.kind !== 'name' || cluster.disks.get(value.text.toLowerCase())) return undefined;
+  const account = writeString(value.text);
+  const edits = witnessInPlaceOf(at, attribute, account);
+  return edits.length > 0 ? [{ title: `Write witness = ${account}`, preferred: false, edits }] : [];
 }
 
 const kindAndPlace = /^(disk|(?:file[ _-]?)?share|cloud)(?:[ _-]?witness)? +(?:"([^"]+)"|([^"]+))$/i;

@@ -4,12 +4,13 @@ import { placesOfAttribute } from '../../checks/edits/defaults';
 import pages from '../../checks/rule-pages.json';
 import { exampleOfBlock } from '../../language/reference/block-examples';
 import { describeDefault, describeRange, describeType } from '../../language/reference/describe';
+import { sqlServerDesign } from '../../language/reference/introduction';
 import { describePlaces, formatActionPattern } from '../../language/reference/markdown';
 import { actionForms, expectedStates, subjectKinds } from '../../language/schema/actions';
 import { expectForms, expectTimeForms, type ExpectForm } from '../../language/schema/expectations';
 import { blocks, blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema, BlockSchema } from '../../language/schema/types';
-import { certainBlock } from '../../model/bind/suggestions';
+import { certainBlock, kindOfRole, specialBlock } from '../../model/bind/suggestions';
 import { details, heading, section, table, unwrapped, type Part, type Printout } from '../../presentation/printout';
 import { groupBy } from '../../util/arrays';
 import { formatList } from '../../util/text';
@@ -62,8 +63,8 @@ function attributeSections({ attributes }: BlockSchema): Printout {
   ]);
 }
 
-function exampleSection(keyword: string): Printout {
-  const lines = exampleOfBlock(keyword).split('\n');
+function exampleSection(example: string): Printout {
+  const lines = example.trimEnd().split('\n');
   return section(
     'Example:',
     lines.map((line) => unwrapped(`  ${line}`)),
@@ -88,7 +89,7 @@ function blockText(keyword: string, schema: BlockSchema): Printout {
     heading(keyword),
     schema.doc,
     ...describePlaces(keyword, schema),
-    ...exampleSection(keyword),
+    ...exampleSection(exampleOfBlock(keyword)),
     ...attributeSections(schema),
     ...(schema.statements ? statementSections() : []),
   ];
@@ -99,7 +100,7 @@ function expectText(): Printout {
   return [
     heading('expect'),
     'A line of a scenario that says what must be true.',
-    ...exampleSection('scenario'),
+    ...exampleSection(exampleOfBlock('scenario')),
     ...section('Forms:', expectForms.flatMap(formLines)),
     ...section('NAME:', [
       `  If several elements have the name, write the kind before it: ${formatList(subjectKinds, 'or')}.`,
@@ -115,6 +116,24 @@ function expectText(): Printout {
   ];
 }
 
+function sqlServerText(): Printout {
+  return [
+    heading('SQL Server'),
+    'A failover cluster instance is a group with its disks, an ip_address, a network_name, and a resource with type = "SQL Server" that depends on the name and the disks.',
+    ...exampleSection(sqlServerDesign),
+    '',
+    "'hacluster explain resource' describes the attributes of the instance.",
+    "For an Always On availability group, see 'hacluster explain availability_group'.",
+    "For SQL Server inside a virtual machine, see 'hacluster explain workload' and 'hacluster explain guest_cluster'.",
+  ];
+}
+
+/** Says which attribute makes a block what a word such as `dtc` or `csv` stands for. */
+function impliedAttributeText(word: string): Printout {
+  const special = blockSchema(word) ? undefined : (specialBlock(word, undefined) ?? specialBlock(word, 'group'));
+  return special ? [`For ${word}, write ${special.keyword} NAME { ${special.attribute} = ${special.value} }.`, ''] : [];
+}
+
 /** Blocks in which an attribute means the same share one section. */
 function attributeText(places: ReturnType<typeof placesOfAttribute>): Printout {
   const described = places.map(({ kind, name, schema }) => ({ kind, lines: attributeLines([name, schema]) }));
@@ -125,6 +144,7 @@ function attributeText(places: ReturnType<typeof placesOfAttribute>): Printout {
 
 /** Also takes other words for a block or an attribute, such as `role` or `ram`. A word can be both. */
 function explainWord(word: string): CommandOutcome {
+  if (kindOfRole(word)?.completion === 'sql') return printedOutcome(sqlServerText(), true);
   const keywords = Object.keys(blocks);
   const [keyword = word] = blockSchema(word)
     ? []
@@ -132,7 +152,8 @@ function explainWord(word: string): CommandOutcome {
   const schema = blockSchema(keyword);
   const places = placesOfAttribute(word).filter(({ name }) => !schema || name === word);
   const asAttribute = places[0] ? [heading(`The attribute ${places[0].name}`), ...attributeText(places)] : [];
-  if (schema) return printedOutcome([...blockText(keyword, schema), ...(places[0] ? ['', ...asAttribute] : [])], true);
+  const asBlock = schema ? [...impliedAttributeText(word), ...blockText(keyword, schema)] : [];
+  if (schema) return printedOutcome([...asBlock, ...(places[0] ? ['', ...asAttribute] : [])], true);
   if (places.length > 0) return printedOutcome(asAttribute, true);
   throw new UsageError(`unknown rule, block or attribute '${word}'. The blocks are: ${keywords.join(', ')}.`);
 }

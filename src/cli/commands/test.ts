@@ -57,6 +57,11 @@ function withNotes(cluster: Cluster, run: Run, result: ScenarioResult, strict: b
     ...assumedOfRestarts(run),
     ...caveatsOfRun(cluster, run),
     ...result.expectations.flatMap(({ text, note }) => (note === undefined ? [] : `expect ${text}: ${note}`)),
+    ...run.verdicts
+      .filter(({ isStillBooting }) => isStillBooting)
+      .map(
+        ({ text }) => `expect ${text}: It is still booting then. To test that clients can use it, expect 'serving'.`,
+      ),
   ];
   return {
     ...result,

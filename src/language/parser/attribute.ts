@@ -1,11 +1,12 @@
 /** Parses an attribute, `name = value`. */
 
 import { attributeSchema, blockSchema } from '../schema/schema';
-import { coveringSpan } from '../span';
+import { coveringSpan, type Span } from '../span';
 import { writeName, writeString, type Token } from '../tokens';
 import type { Attribute, Value, Word } from '../tree';
 import { isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
 import { parseForeignList, startsNext, type Takes } from './foreign-list';
+import { parsePhrase } from './phrase';
 import { parseParts } from './quantity';
 import { isOperator, parseValue, startsItem } from './values';
 
@@ -32,6 +33,7 @@ export function parseAttribute(cursor: Cursor, parent: string | undefined, key: 
       ? undefined
       : (parseQuantity(cursor, type) ??
         parseForeignList(cursor, takes) ??
+        parseWords(cursor, parent, name.text) ??
         withFurtherWords(cursor, parent, name.text, parseValue(cursor, `${name.text} =`)));
   if (isEmpty) cursor.report(`Expected a value after '${name.text} ='.`, span);
   else if (value !== undefined && (isNameWrong || isSignWrong)) {
@@ -85,6 +87,23 @@ function skipListWithOr(cursor: Cursor): boolean {
   return true;
 }
 
+const namesWitness = /witness|quorum/i;
+
+function reportMissingQuotes(cursor: Cursor, span: Span, problem: string): void {
+  const text = cursor.text.slice(span.start, span.end);
+  cursor.report(`'${text}' ${problem}`, span, { title: 'Add quotation marks', span, newText: writeString(text) });
+}
+
+const containsSpaces = 'needs quotation marks, because it contains spaces.';
+
+/** Reads a value of several words. Only an attribute that takes a text would accept them in quotation marks. */
+function parseWords(cursor: Cursor, parent: string | undefined, name: string): Value | undefined {
+  const type = typeOf(parent, name);
+  const phrase = type === undefined && namesWitness.test(name) ? undefined : parsePhrase(cursor, parent, type);
+  if (phrase && type === 'string') reportMissingQuotes(cursor, phrase.span, containsSpaces);
+  return phrase;
+}
+
 /** Reads and reports a text with spaces that lacks its quotation marks: `Windows Server 2022`. */
 function withFurtherWords(
   cursor: Cursor,
@@ -93,18 +112,16 @@ function withFurtherWords(
   value: Value | undefined,
 ): Value | undefined {
   if (value?.kind !== 'name' || cursor.lastEnd() !== value.span.end) return value;
-  const isWitness = /witness|quorum/i.test(name);
+  const isWitness = namesWitness.test(name);
   const takesNames = typeOf(parent, name) === 'references';
   while (continuesText(cursor, parent, takesNames) || (isWitness && continuesWitness(cursor))) cursor.next();
   if (cursor.lastEnd() === value.span.end) return value;
   const span = { start: value.span.start, end: cursor.lastEnd() };
-  const text = cursor.text.slice(span.start, span.end);
-  const fix = { title: 'Add quotation marks', span, newText: writeString(text) };
   const problem = isWitness
-    ? 'is not one name. Leave out the kind of the witness, and put a name with spaces in quotation marks'
-    : 'needs quotation marks, because it contains spaces';
-  cursor.report(`'${text}' ${problem}.${takesNames ? ' Several names are written as [A, B].' : ''}`, span, fix);
-  return { kind: 'string', span, text };
+    ? 'is not one name. Leave out the kind of the witness, and put a name with spaces in quotation marks.'
+    : containsSpaces;
+  reportMissingQuotes(cursor, span, `${problem}${takesNames ? ' Several names are written as [A, B].' : ''}`);
+  return { kind: 'string', span, text: cursor.text.slice(span.start, span.end) };
 }
 
 /** The words of the language begin with a small letter. */

@@ -1,6 +1,6 @@
 /** Recognizes lists in the syntax of PowerShell, YAML and other languages, and offers the correct form. */
 
-import { isBlockName } from '../schema/schema';
+import { blockSchema, isBlockName } from '../schema/schema';
 import { coveringSpan } from '../span';
 import { writeName, writeString, type Token } from '../tokens';
 import type { Value } from '../tree';
@@ -68,6 +68,26 @@ function dashed(cursor: Cursor): Found | undefined {
 
 function valueOf(token: Token): Value {
   return { kind: token.kind === 'string' ? 'string' : 'name', span: spanOf(token), text: token.text };
+}
+
+/** Returns the attribute that lists the members of a block, such as the `groups` of an affinity rule. */
+function listOfMembers(keyword: string | undefined): string | undefined {
+  const attributes = Object.entries(blockSchema(keyword ?? '')?.attributes ?? {});
+  return attributes.find(([, { type, required }]) => type === 'references' && required)?.[0];
+}
+
+/** Skips and reports `A, B` in place of an attribute. Returns whether such a list came next. */
+export function skipBareNames(cursor: Cursor, parent: string | undefined): boolean {
+  const found = parent !== undefined && cursor.peek(1).kind === ',' ? bare(cursor, false) : undefined;
+  if (!found) return false;
+  const span = coveringSpan(spanOf(cursor.peek()), spanOf(cursor.peek(found.length - 1)));
+  cursor.skip(found.length);
+  const written = cursor.text.slice(span.start, span.end);
+  const attribute = listOfMembers(parent);
+  const newText = `${attribute ?? 'ATTRIBUTE'} = [${written}]`;
+  const fix = attribute === undefined ? undefined : { title: `Change to ${newText}`, span, newText };
+  cursor.report(`A list needs an attribute. Write ${newText}.`, span, fix);
+  return true;
 }
 
 /** What an attribute takes: a list, names joined by `and` and `or`, or one value. */

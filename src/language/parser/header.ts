@@ -213,7 +213,9 @@ export function foreignHeader(cursor: Cursor, parent: string | undefined): Forei
   const [names = [], ...furtherNames] = splitNames(words, cursor.text);
   const hasBrace = last.kind === '{' || last.kind === '}';
   if (!kind) return undefined;
-  const isList = furtherNames.length > 0 && (hasBrace || blockSchema(kind.text) !== undefined);
+  // In `owners = [A, B]  service S {`, the list is the value of an attribute.
+  const isAttribute = parent !== undefined && tokens[1]?.kind === '=' && !isBlock(kind.text);
+  const isList = furtherNames.length > 0 && !isAttribute && (hasBrace || blockSchema(kind.text) !== undefined);
   if (!(isBlock(kind.text) || isList || (hasBrace && (parent === undefined || names.length === 0)))) return undefined;
   const body = hasBrace ? 'braces' : hasBody(cursor, parent, tokens) ? 'indented' : 'none';
   const isOneName = (parts: readonly Part[]): boolean => parts.length === 1 && !isNumber(joinedText(parts));

@@ -9,6 +9,7 @@ import type { Token } from '../tokens';
 import type { Block, Item, Word } from '../tree';
 import { parseAttribute, parseWithoutEquals } from './attribute';
 import { describeToken, indentationAt, isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
+import { skipBareNames } from './foreign-list';
 import { belongsIn, foreignHeader, type ForeignHeader } from './header';
 import { sizeAfterLabel, type SizeAfterLabel } from './quantity';
 import { parseStatement, skipMisplacedStatement, startsStatement } from './statements';
@@ -50,6 +51,7 @@ export function parseItems(cursor: Cursor, around: Surroundings): readonly Item[
     if (token.kind === around.closer || (around.inBraces && cursor.isAtMissingBrace())) return trimmedToLength(items);
     if (around.byIndentation && endsByIndentation(cursor, token, around)) return trimmedToLength(items);
     if (!hasStatements && skipMisplacedStatement(cursor, around.parent)) continue;
+    if (!hasStatements && skipBareNames(cursor, around.parent)) continue;
     const header = token.kind === ';' ? undefined : foreignHeader(cursor, around.parent);
     const size = hasStatements ? undefined : sizeAfterLabel(cursor);
     if (size) items.push(parseWithSize(cursor, around, size));

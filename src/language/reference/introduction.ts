@@ -26,9 +26,8 @@ scenario "HostA loses power" {
 }
 `;
 
-/** More example designs, by their topic. */
-export const moreDesigns: Readonly<Record<string, string>> = {
-  'A SQL Server instance in a cluster without virtual machines:': String.raw`cluster Databases { version = "2022"  quorum { witness = "\\FILES\Witness" } }
+/** A complete design with a failover cluster instance. */
+export const sqlServerDesign = String.raw`cluster Databases { version = "2022"  quorum { witness = "\\FILES\Witness" } }
 network LAN { role = cluster_and_client }
 network Heartbeat { role = cluster }
 node DB-01 { memory = 256GB }
@@ -42,7 +41,11 @@ group SQL {
   network_name SQL-Name { depends_on = SQL-Address }
   resource SQL-Server { type = "SQL Server"  depends_on = SQL-Name and Data  online_time = 1m }
 }
-`,
+`;
+
+/** More example designs, by their topic. */
+export const moreDesigns: Readonly<Record<string, string>> = {
+  'A SQL Server instance in a cluster without virtual machines:': sqlServerDesign,
   'A guest cluster of two virtual machines that share a VHD Set. Their files are on a scale-out file server:': String.raw`cluster HV { version = "2022"  quorum { witness = "\\FILES\Witness" } }
 network LAN { role = cluster_and_client }
 network Heartbeat { role = cluster }

@@ -34,6 +34,12 @@ type Result =
  * of range.
  */
 export function readValue(schema: AttributeSchema, value: Value, context: ReadContext): Result {
+  if (value.kind === 'and' && schema.type === 'keyword') {
+    // `cluster and client` is one value.
+    const { span } = value;
+    const text = context.reporter.declaration.text.slice(span.start, span.end);
+    return readKeyword(schema.words, { kind: 'string', span, text }, context);
+  }
   if (('items' in value || 'operands' in value) && !takeSeveral.has(schema.type))
     return severalValues(schema, value, context);
   switch (schema.type) {
@@ -129,12 +135,20 @@ const truths: ReadonlyMap<string, string> = new Map([
   ['on', 'true'],
   ['1', 'true'],
   ['allow', 'true'],
+  ['enabled', 'true'],
   ['false', 'false'],
   ['no', 'false'],
   ['off', 'false'],
   ['0', 'false'],
   ['prevent', 'false'],
+  ['disabled', 'false'],
 ]);
+
+/** Returns what a word such as `yes` or `off` says; undefined for any other word. */
+export function truthOf(word: string): boolean | undefined {
+  const truth = truths.get(word.toLowerCase());
+  return truth === undefined ? undefined : truth === 'true';
+}
 
 function readBoolean(value: Value, context: ReadContext): boolean | undefined {
   if (value.kind === 'name' && (value.text === 'true' || value.text === 'false')) return value.text === 'true';
@@ -146,7 +160,11 @@ function readBoolean(value: Value, context: ReadContext): boolean | undefined {
 function wrongNetworkRole(context: ReadContext, value: Value, text: string, expected: string): undefined {
   const { name, reporter } = context;
   const isStorage = /iscsi|storage|san/i.test(text);
-  const likely = isStorage ? 'none' : /heartbeat|migration|csv/i.test(text) ? 'cluster' : 'cluster_and_client';
+  const likely = isStorage
+    ? 'none'
+    : /heartbeat|migration|csv|replication/i.test(text)
+      ? 'cluster'
+      : 'cluster_and_client';
   const fixes = [...new Set([likely, 'cluster', 'cluster_and_client', 'none'])].map((word) =>
     reporter.replacement(`Write ${word}`, value.span, word, false),
   );

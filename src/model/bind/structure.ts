@@ -68,7 +68,10 @@ function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: R
   const what = blockSchema(keyword)
     ? `${capitalised(withArticle(keyword))} block is not allowed ${where}.`
     : `'${keyword}' is not a valid block ${where}.`;
-  const advice = howToKeepParent(keyword, parent) ?? howToWrite(keyword, parentKeyword);
+  const advice =
+    howToKeepParent(keyword, parent) ??
+    howToListRoles(block, reporter.declaration.text) ??
+    howToWrite(keyword, parentKeyword);
   // With a path, a volume is a part of a disk. With a name, it stands for the disk.
   const hasPath = keyword === 'volume' && !/^[^:\\/]+$/.test(block.label?.text ?? '');
   const meant = advice === undefined && !hasPath ? suggestBlock(keyword, parentKeyword) : undefined;
@@ -98,6 +101,13 @@ function howToKeepParent(keyword: string, parent: Block | undefined): string | u
     return `Declare it at the top of a file, and list it here in ${list} = […].`;
   if (certainBlock(keyword, undefined) !== 'virtual_machine' || mayContain('group', around)) return undefined;
   return `Put it inside a group at the top of a file${around === 'node' ? `, with owner = ${name}` : ''}.`;
+}
+
+/** In `anti_affinity A, B`, the names are those of the roles, and not that of the rule. */
+function howToListRoles({ keyword, body, span }: Block, text: string): string | undefined {
+  const isRule = certainBlock(keyword.text, undefined) === 'affinity_rule';
+  if (!isRule || body || text[span.end] !== ',') return undefined;
+  return `Write affinity_rule NAME { kind = ${specialBlock(keyword.text, undefined)?.value ?? 'same_node'}  groups = […] }.`;
 }
 
 /** Returns the advice for a known word that needs more than another keyword. */

@@ -97,6 +97,7 @@ const attributeSynonyms: Synonyms = {
   processor_vendor: ['cpuvendor'],
   processor_generation: ['cpumodel', 'cpugeneration', 'processormodel'],
   virtual_switches: ['vswitch', 'vswitches', 'virtualswitch', 'vmswitch'],
+  offline_action: ['stopaction'],
   speed: ['bandwidth'],
   drives: ['disks', 'drivespernode', 'diskspernode', 'capacitydrives'],
   drive_size: ['disksize'],
@@ -319,7 +320,8 @@ const valueSynonyms: Synonyms = {
   no_auto_start: ['0'],
   none: ['0'],
   cluster: ['1', 'clusteronly'],
-  cluster_and_client: ['3', 'both'],
+  client: ['clientonly'],
+  cluster_and_client: ['3', 'both', 'clientandcluster'],
   fibre_channel: ['fc', 'fiberchannel'],
   storage_spaces_direct: ['s2d'],
   ssd: ['flash', 'allflash'],
@@ -337,6 +339,7 @@ const valueSynonyms: Synonyms = {
   node_and_cloud_majority: ['nodeandcloud', 'cloudwitness'],
   different_node: ['antiaffinity'],
   same_node: ['affinity'],
+  save: ['savestate'],
 };
 
 /** Returns the word among the valid values that was certainly meant, such as `2022` for `Windows Server 2022`. */
@@ -346,7 +349,7 @@ export function certainValue(text: string, words: readonly string[]): string | u
     '$1',
   );
   const candidates = words.map((word) => [word, undefined] as const);
-  return findByName(name, candidates, valueSynonyms) ?? correctedSpelling(text, words);
+  return findByName(name, candidates, valueSynonyms) ?? correctedSpelling(text.replaceAll(' ', '_'), words);
 }
 
 const closestReleases: readonly (readonly [RegExp, string])[] = [

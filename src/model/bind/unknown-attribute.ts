@@ -5,7 +5,7 @@ import type { BlockSchema } from '../../language/schema/types';
 import { sizeUnits, writeSize } from '../../language/schema/units';
 import type { Attribute, Block } from '../../language/tree';
 import { capitalised, formatList, withArticle } from '../../util/text';
-import { readValue } from './read-value';
+import { readValue, truthOf } from './read-value';
 import { figuresIn } from './readings';
 import { createReporter, type Reporter } from './report';
 import {
@@ -20,6 +20,7 @@ import {
   suggestAttribute,
   suggestRoleSetting,
 } from './suggestions';
+import { witnessNameAdvice } from './usual-words';
 
 interface Advice {
   readonly hint: string;
@@ -120,7 +121,10 @@ function placeHint(
   const target = attributeNamed(name, blocks.tier);
   if (target !== undefined && /r[tp]o$/.test(target) && keyword !== 'tier') {
     const user = 'tier' in schema.attributes ? 'here' : 'in each group that has this target';
-    return `Write tier NAME { ${target} = … } at the top of the file, and tier = NAME ${user}.`;
+    const targets = target === 'rto' ? 'rto = …' : `rto = …  ${target} = …`;
+    const isOfReplica = target === 'rpo' && (keyword === 'disk' || keyword === 'replica');
+    const lag = isOfReplica ? ' What an asynchronous replica can lose is the lag in its replica block.' : '';
+    return `Write tier NAME { ${targets} } at the top of the file, and tier = NAME ${user}.${lag}`;
   }
   const taken = certainAttribute(name, schema);
   if (taken === 'protected_by') return 'List all its copies in protected_by = […].';
@@ -172,6 +176,13 @@ function nearestAttributes(
   return { hint: ` ${reference}` };
 }
 
+/** `cloud_witness = true` does not say where the witness is, so no other name for the attribute would help. */
+function switchedWitness({ name, value }: Attribute): Advice | undefined {
+  const isOn = value && 'text' in value ? truthOf(value.text) : undefined;
+  if (isOn === undefined || attributeNamed(name.text, blocks.quorum) !== 'witness') return undefined;
+  return { hint: isOn ? ` ${witnessNameAdvice}` : ' Leave it out: a cluster only has the witness that it names.' };
+}
+
 /** Reports an attribute that is not in the schema of its block. */
 export function reportUnknownAttribute(item: Attribute, block: Block, schema: BlockSchema, reporter: Reporter): void {
   const name = item.name.text;
@@ -184,9 +195,10 @@ export function reportUnknownAttribute(item: Attribute, block: Block, schema: Bl
     return hint === undefined ? nearestAttributes(item, keyword, schema, given, reporter) : { hint: ` ${hint}` };
   };
   const { hint, fixes } =
-    meant === undefined
+    switchedWitness(item) ??
+    (meant === undefined
       ? (blockWithPath(item, block, reporter) ?? inOtherPlace())
-      : otherName(item, block, schema, meant, reporter);
+      : otherName(item, block, schema, meant, reporter));
   const message = `${capitalised(withArticle(keyword))} has no attribute '${name}'.${hint}`;
   reporter.report('language/unknown-attribute', message, item.name.span, fixes);
 }

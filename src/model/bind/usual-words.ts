@@ -25,6 +25,9 @@ export type Rewrite =
   | 'passthrough disks'
   | 'replicas'
   | 'owner'
+  | 'possible owners'
+  | 'kind of role'
+  | 'name of role'
   | 'cores'
   | 'drives'
   | 'prefix length'
@@ -62,6 +65,9 @@ const roleAndServices: readonly Parent[] = [
 ];
 
 export const storageReplicaAdvice = 'Between two storages, write replica STORAGE { mode = … } in each disk instead.';
+
+export const witnessNameAdvice =
+  'Name the witness in quorum { witness = … }: a disk, or in quotes the path of a file share or the storage account of a cloud witness.';
 
 const addressWords = 'ip ips ipaddress ipaddresses address addresses staticaddress staticip ipv4 vip';
 
@@ -367,7 +373,7 @@ export const writtenOtherwise: readonly Row[] = [
   },
   {
     parents: ['group', 'file_server'],
-    words: 'shares fileshares',
+    words: 'share shares fileshares',
     advice: 'Write file_share NAME { path = "…" } in the role for each share.',
   },
   {
@@ -395,7 +401,16 @@ export const writtenOtherwise: readonly Row[] = [
   {
     parents: ['group'],
     words: 'type kind grouptype',
-    advice: 'The kind of a role follows from its resources, such as virtual_machine or file_server.',
+    advice:
+      'The kind of a role follows from its resources, such as virtual_machine, file_server, or resource NAME { type = "SQL Server" }.',
+    rewrite: 'kind of role',
+  },
+  {
+    parents: ['group'],
+    words: 'name',
+    advice:
+      'The name that clients use is a network_name in the role. That of the role follows the keyword: group NAME.',
+    rewrite: 'name of role',
   },
   {
     parents: ['group'],
@@ -407,6 +422,33 @@ export const writtenOtherwise: readonly Row[] = [
     parents: ['group'],
     words: 'possibleowner possibleowners onlyon pinnedto allowednodes allowedhosts',
     advice: 'Write possible_owners = […] in one of its resources.',
+    rewrite: 'possible owners',
+  },
+  {
+    parents: ['group', 'virtual_machine'],
+    words: 'neveron noton excludednodes excludedhosts',
+    advice: 'List the other nodes in possible_owners = […] of the virtual machine, or of another resource of the role.',
+  },
+  {
+    parents: ['group', 'virtual_machine'],
+    words: 'replicateto replicatedto hypervreplica',
+    advice: 'Write replication NAME { destination = … } at the top of the file, and protected_by = [NAME] here.',
+  },
+  {
+    parents: ['storage'],
+    words: 'connectedto attachedto',
+    advice: 'List what it is connected to in switches = […], networks = […] or nodes = […].',
+  },
+  {
+    parents: [top],
+    words: 'keepapart separate',
+    advice: 'Write affinity_rule NAME { kind = different_node  groups = […] }.',
+  },
+  {
+    parents: ['cluster'],
+    words: 'heartbeattimeout heartbeatinterval',
+    advice:
+      'Write the time between heartbeats as same_subnet_delay, and how many may be missed as same_subnet_threshold.',
   },
   {
     parents: ['group'],
@@ -427,7 +469,7 @@ export const writtenOtherwise: readonly Row[] = [
   {
     parents: ['virtual_machine'],
     words: 'dynamicmemory dynamicmemoryenabled staticmemory',
-    advice: 'Delete it: memory is static, unless the virtual machine has minimum_memory or maximum_memory.',
+    advice: 'Dynamic memory is written as minimum_memory and maximum_memory. Without them, memory is static.',
     rewrite: 'dynamic memory',
   },
   {

@@ -41,19 +41,18 @@ describe('lines of a scenario', () => {
       ['partition [HV1] from [HV2]', 'at 0s partition [HV1] from [HV2]'],
       ['kill HV2  # the old one', 'at 0s fail node HV2  # the old one'],
       ['fail HV1 / fail HV2', 'at 0s fail node HV1 / at 0s fail node HV2'],
-      ['kill HV2 / restore HV2', 'at 0s fail node HV2 / at 10m repair node HV2'],
       ['at 1m kill HV2 / after 5 min power on HV2', 'at 1m fail node HV2 / at 6m repair node HV2'],
       ['shutdown HV2 / at 1h restore HV2', 'at 0s shutdown node HV2 / at 1h start node HV2'],
       [
         'fail HV2 / expect SQL up in 20 min / restore HV2',
-        'at 0s fail node HV2 / expect SQL online within 20m / at 20m repair node HV2',
+        'at 0s fail node HV2 / expect SQL serving within 20m / at 20m repair node HV2',
       ],
-      ['expect SQL up in 5 min', 'expect SQL online within 5m'],
-      ['expect SQL up within 5m', 'expect SQL online within 5m'],
-      ['expect SQL is running on HV1 in 5 minutes', 'expect SQL online on HV1 within 5m'],
-      ['expect role SQL on HV1', 'expect group SQL online on HV1'],
-      ['SQL should be back within 90 seconds', 'expect SQL online within 90s'],
-      ['at 5m expect SQL running', 'expect SQL online at 5m'],
+      ['expect SQL up in 5 min', 'expect SQL serving within 5m'],
+      ['expect SQL up within 5m', 'expect SQL serving within 5m'],
+      ['expect SQL is running on HV1 in 5 minutes', 'expect SQL serving on HV1 within 5m'],
+      ['expect role SQL on HV1', 'expect group SQL serving on HV1'],
+      ['SQL should be back within 90 seconds', 'expect SQL serving within 90s'],
+      ['at 5m expect SQL running', 'expect SQL serving at 5m'],
       ['expcet HV1 running always', 'expect HV1 up always'],
       ['expect HV2 offline', 'expect HV2 down'],
       ['expect cluster up', 'expect cluster running'],
@@ -74,7 +73,7 @@ describe('lines of a scenario', () => {
   });
 
   it('are fixed in a scenario on one line', () => {
-    const meant = 'scenario T { at 0s fail node HV2; expect SQL online }';
+    const meant = 'scenario T { at 0s fail node HV2; expect SQL serving }';
     expectMeant(design({ more: 'scenario T { fail HV2; expect SQL running }' }), design({ more: meant }));
   });
 

@@ -37,7 +37,7 @@ it.each(sampleOf<[string, string, (text: string) => string]>([
   ['drain HV1; wait 30m; fail CSV1; wait 35m; repair CSV1', 'at 0s drain node HV1; at 30m fail disk CSV1; at 65m repair disk CSV1', inScenario],
   ['sleep 1m; pause 2m; wait for 4 min; fail HV1', 'at 7m fail node HV1', inScenario],
   ['at 1m fail HV1; wait 2m; after 4m repair HV1', 'at 1m fail node HV1; at 7m repair node HV1', inScenario],
-  ['wait 5m; expect SQL online; wait 10m; fail HV1', 'wait 5m; expect SQL online; at 15m fail node HV1', inScenario],
+  ['wait 5m; expect SQL online; wait 10m; fail HV1', 'expect SQL online at 5m; at 15m fail node HV1', inScenario],
   ['wait 5m; at 1m fail HV1', 'wait 5m; at 1m fail node HV1', inScenario],
   ['wait 30; fail HV1; at 9m fail HV2', 'wait 30; fail HV1; at 9m fail node HV2', inScenario],
   ['at 5m fail disk Cluster Disk 1', 'at 5m fail disk "Cluster Disk 1"', withSpacedNames],
@@ -72,6 +72,18 @@ it.each(sampleOf<[string, string, (text: string) => string]>([
   ['cluster C { version = "2012 R2 Datacenter" }', 'cluster C { version = "2012R2" /* Datacenter */ }', inCluster],
   ['cluster C { site_latency = 8ms }', 'cluster C { /* site_latency = 8ms */ }', inCluster],
   ['disk Q', 'Q', withWitness],
+  ['network N { role = cluster and client }', 'network N { role = cluster_and_client }', more],
+  ['network N { use = cluster and client }', 'network N { role = cluster_and_client }', more],
+  ['network N { role = cluster only  speed = 1Gbps }', 'network N { role = cluster  speed = 1Gbps }', more],
+  ['san S { type = fibre channel }', 'storage S { kind = fibre_channel }', more],
+  ['defaults { disk { resiliency = 3-way mirror thin = true } }', 'defaults { disk { resiliency = three_way_mirror thin = true } }', more],
+  [`memory = 8GB  offline_action = save state  ${file}`, `memory = 8GB  offline_action = save  ${file}`, inMachine],
+  ['priority = no auto start resource R', 'priority = no_auto_start resource R', inRole],
+  ['description = nightly import jobs  priority = low', 'description = "nightly import jobs"  priority = low', inRole],
+  ['failback = between 22 and 5', 'auto_failback = true  failback_window_start = 22  failback_window_end = 5', inRole],
+  [`memory = 8GB  dynamic_memory = 4GB to 16GB  ${file}`, `memory = 8GB  minimum_memory = 4GB  maximum_memory = 16GB  ${file}`, inMachine],
+  ['possible_owners = [HV1, HV2]  service R { service_name = "T" }', 'generic_service R { service_name = "T"  possible_owners = [HV1, HV2] }', inRole],
+  ['group G { resource R }\nanti_affinity K { SQL, G }', 'group G { resource R }\naffinity_rule K { kind = different_node  groups = [SQL, G] }', more],
   ['disk "Disk 1"', '"Disk 1"', withWitness],
   ['Disk 1', '"Disk 1"', withWitness],
   [`file share ${share}`, share, withWitness],
@@ -102,6 +114,9 @@ it.each([
   ['tier T { rto = 01:30 }', 'rto = 90s', more],
   ['tier T { rto = 1 month }', 'rto = 31d', more],
   ['disk D { storage = SAN  size = 1TB 200GB }', 'size = 1224GB', more],
+  ['type = sql server', 'resource "G sql server" { type = "SQL Server" }', inRole],
+  ['name = SQL01', 'network_name SQL01', (text: string) => inRole(`${text}  ip_address I { network = LAN }`)],
+  ['cluster C { quorum { cloud_witness = contoso } }', 'witness = "contoso"', inCluster],
   ['period = 6', 'failover_period = 6h', inRole],
   ['never_with = SQL', 'group SQL { anti_affinity_class_names = ["G-SQL"]', inRole],
   ['anti_affinity = SQL', 'group G { anti_affinity_class_names = ["G-SQL"]', inRole],
@@ -126,6 +141,9 @@ it.each([
   ['scenario S { at 0s fail all nodes }', "found 'all'"],
   ['scenario S { expect everything up }', 'For all roles'],
   ['scenario S { wait 5m }', 'Instead of waiting'],
+  ['anti_affinity SQL, Web', 'kind = different_node  groups = […]'],
+  ['group G { never_on = HV1 }', 'List the other nodes in possible_owners'],
+  ['disk D { storage = SAN  rpo = 5m }', 'the lag in its replica block'],
   ['group G { count = 40 }', 'Declare each virtual machine'],
   ['disk D { storage = SAN  replication = asynchronous }', 'replica STORAGE { mode = … }'],
   ['backup B { destination = SAN  vms = all }', 'defaults { group { … } }'],
@@ -172,6 +190,20 @@ it.each([
 ])('no fix is preferred for %j in %j', (word, typed) => {
   const found = findingsOf(more(typed)).findings.filter(({ place }) => place.declaration.text.startsWith(word, place.span.start));
   expect(found.map(({ fixes }) => fixes.some(({ preferred }) => preferred))).toEqual([false]);
+});
+
+it.each([
+  ['quorum { cloud_witness = true }', ['Write the name of a storage account']],
+  ['file_share_witness = yes', ['Write the path of the file share']],
+  ['quorum { DiskWitness = enabled }', ['Write the name of the witness disk']],
+  ['quorum { cloud_witness = false }', []],
+  ['quorum { witness = true }', []],
+  ['quorum { witness = none }', []],
+])('%j does not become a disk', (typed, titles) => {
+  const errors = findingsOf(inCluster(`cluster C { ${typed} }`)).findings.filter(({ code }) =>
+    code.startsWith('language/'),
+  );
+  expect(errors.map(({ fixes }) => fixes.map(({ title }) => title))).toEqual([titles]);
 });
 
 it('keeps the GUID that a volume states, in spite of a default', () => {

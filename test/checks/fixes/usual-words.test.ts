@@ -134,8 +134,8 @@ it.each([
 // prettier-ignore
 it.each([
   [{ more: 'group G { availability_group A { rto = 2m } }' }, 'tier NAME { rto = … }', []],
-  [{ more: 'group G { availability_group A { rpo = 0 } }' }, 'tier NAME { rpo = … }', []],
-  [{ more: 'group G { availability_group A { replica HV1 { RPO = 0 } } }' }, 'tier NAME { rpo = … }', []],
+  [{ more: 'group G { availability_group A { rpo = 0 } }' }, 'tier NAME { rto = …  rpo = … }', []],
+  [{ more: 'group G { availability_group A { replica HV1 { RPO = 0 } } }' }, 'tier NAME { rto = …  rpo = … }', []],
   [{ more: 'site S { max_downtime = 1h }' }, 'tier NAME { rto = … }', []],
   [{ more: 'site S { drive_size = 1TB }' }, 'Put it in a storage block.', []],
   [{ more: 'site S { media = ssd }' }, 'Did you mean drive_type in a storage block?', []],
@@ -143,7 +143,7 @@ it.each([
   [{ more: pool('drives = 6 x 4TB  drive_size = 2TB') }, 'Write drive_size and drive_type', []],
   [{ more: 'network N { subnet = "10.1.0.0/16"  mask = "255.255.255.0" }' }, 'length of the prefix', []],
   [{ more: 'network N { subnet = "10.1.0.0"  mask = "255.0.255.0" }' }, 'length of the prefix', []],
-  [{ more: machine('  dynamic_memory = true') }, 'Delete it', []],
+  [{ more: machine('  dynamic_memory = true') }, 'written as minimum_memory', []],
   [{ more: 'volume "E:"' }, 'Put it inside a disk.', []],
   [{ more: 'nic N' }, 'an adapter inside a node', []],
   [{ more: 'backup B { interval = 1d  destination = NAS01 }' }, 'write server NAS01', ['Declare server NAS01']],

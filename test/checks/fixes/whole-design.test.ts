@@ -50,7 +50,7 @@ group SQL {
 }
 scenario "HV2 dies" {
   at 0s fail node HV2
-  expect SQL online within 10m
+  expect SQL serving within 10m
 }
 `;
   expectMeant(typed, meant);

@@ -43,6 +43,8 @@ it('takes another word for a block, and lists the blocks for an unknown one', as
 
 it.each([
   ['boot_time', /In virtual_machine:\n {2}boot_time: [^]*In node:/],
+  ['sql', /network_name [^]*type = "SQL Server"[^]*explain availability_group/],
+  ['dtc', /^For dtc, write resource NAME \{ type = "Distributed/],
   ['rto', /In tier:\n {2}rto: /],
   ['ram', /In node:\n {2}memory: /],
   ['MemoryStartupBytes', /In virtual_machine:\n {2}memory: /],

@@ -15,6 +15,15 @@ const repaired = 'at 0s fail node A; at 30m repair node A';
 
 describe('what the verdict of a scenario does not show', () => {
   it.each([
+    ['online within 5m', true],
+    ['online at 5m', true],
+    ['online within 10m', false],
+  ])('says whether a guest is still booting: %s', async (claim, isBooting) => {
+    const { stdout } = await run(['test', '-'], `${design}scenario S { at 0s fail node A; expect V ${claim} }`);
+    expect(stdout.includes('still booting')).toBe(isBooting);
+  });
+
+  it.each([
     ['at 0s fail network iSCSI; expect no outage of V', 0, /not tested/i],
     ['at 0s fail network iSCSI; at 5m repair network iSCSI; expect no outage of V', 0, /not tested/i],
     [`${repaired}; expect V serving always`, 0, /counts from .* at 30 min\. Before that, V was down for/],

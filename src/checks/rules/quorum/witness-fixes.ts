@@ -3,10 +3,12 @@
 import type { Fix } from '../../../language/declaration';
 import { writeName, writeString } from '../../../language/tokens';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
+import { truthOf } from '../../../model/bind/read-value';
+import { witnessNameAdvice } from '../../../model/bind/usual-words';
 import type { Cluster } from '../../../model/cluster';
 import { modelForWitness } from '../../../model/quorum';
 import type { Ref } from '../../../model/values';
-import { setQuorum } from '../../edits/quorum';
+import { setQuorum, shareSnippet } from '../../edits/quorum';
 import type { Checked } from '../../facts/types';
 import { quorumsIn, witnessKindOfWord, type QuorumScope } from '../../queries/quorum';
 import { freeWitnessDisks, witnessObstaclesOf } from '../../queries/witness-disk';
@@ -52,20 +54,23 @@ export const sharePlaceholder = '\\\\server\\share';
 
 /** Returns the fix that adds a file share witness. The user fills in its path. */
 export function useShare(scope: QuorumScope): Fix {
-  const share = '"\\\\\\\\${1:server}\\\\${2:share}"';
   return {
     title: witnessTitle(scope, 'a file share'),
     preferred: false,
     snippet: true,
-    edits: setQuorum(scope, modelFor('share'), share),
+    edits: setQuorum(scope, modelFor('share'), shareSnippet),
   };
 }
 
-/** Reports `witness = cloud` and other kinds of witness in place of its name; undefined for any other name. */
+/** Reports `witness = cloud`, `witness = true` and the like in place of a name; undefined for any other name. */
 export function witnessNamedByKind(bound: BoundDeclaration, design: Checked, { name, place }: Ref): Found | undefined {
   const kind = witnessKindOfWord(name);
   const scope = quorumsIn(bound, design.cluster).find(({ quorum }) => quorum?.values.witness?.place === place);
-  if (!scope || kind === undefined) return undefined;
+  if (!scope) return undefined;
+  if (truthOf(name) === true) return { message: witnessNameAdvice, place };
+  if (truthOf(name) === false || /^none$/i.test(name))
+    return { message: 'For a cluster without a witness, leave out witness.', place };
+  if (kind === undefined) return undefined;
   if (kind === 'share')
     return {
       message: String.raw`Write the path of the file share as the witness, such as "\\SERVER\Share".`,

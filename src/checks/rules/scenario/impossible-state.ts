@@ -35,8 +35,7 @@ export const impossibleState: DeclarationRule = {
           return [{ message, place: { declaration, span: node.span } }];
         }
         if (!state) return [];
-        const isMachine = kind === 'resource' && design.cluster.virtualMachines.get(subject.name.text.toLowerCase());
-        const meant = stateWordsFor(isMachine ? 'virtual_machine' : kind, state.text);
+        const meant = stateWordsFor(kind, state.text);
         if (meant.includes(state.text)) return [];
         const isCertain = meant.length === 1 && (kind !== 'application' || !/pending|partial/.test(state.text));
         return [

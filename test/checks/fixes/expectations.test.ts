@@ -1,0 +1,46 @@
+/** No fix makes an expectation pass where the written one would fail. */
+import { expect, it } from 'vitest';
+import { findingsOf, fixText } from '../support';
+import { accept, design, expectMeant } from './typed-design';
+
+const inScenario = (lines: string): string => design({ more: `scenario S {\n  ${lines.replaceAll('; ', '\n  ')}\n}` });
+
+it.each(['back', 'available', 'up', 'is running', 'up and running', 'reachable', 'back online', 'recovers'])(
+  '%j means that clients can use a role',
+  (words) => {
+    expectMeant(inScenario(`expect SQL ${words} within 5m`), inScenario('expect SQL serving within 5m'));
+  },
+);
+
+// prettier-ignore
+it.each([
+  ['expect CSV1 available', 'expect CSV1 online'],
+  ['expect SQL online in 5 min', 'expect SQL online within 5m'],
+  ['expect SQL fails over to HV1 in 5 min', 'expect SQL serving on HV1 within 5m'],
+  ['at 4m fail node HV2; expect SQL back by 10 min', 'at 4m fail node HV2; expect SQL serving within 6m'],
+  ['fail HV2; wait 2m; expect SQL running', 'at 0s fail node HV2; expect SQL serving at 2m'],
+  ['fail HV2; wait 2m; expect SQL online; wait 3m; expect SQL back', 'at 0s fail node HV2; expect SQL online at 2m; expect SQL serving at 5m'],
+  ['fail HV2; wait 2m; expect SQL running; repair HV2', 'at 0s fail node HV2; expect SQL serving at 119s; at 2m repair node HV2'],
+  ['fail HV2; expect SQL online; wait 2m; repair HV2', 'at 0s fail node HV2; expect SQL online at 119s; at 2m repair node HV2'],
+  ['fail HV2; expect SQL online; after 2m repair HV2', 'at 0s fail node HV2; expect SQL online at 119s; at 2m repair node HV2'],
+  ['fail HV2; wait 2m; expect no outage of SQL', 'at 0s fail node HV2; expect no outage of SQL'],
+])('%j becomes %j', (typed, meant) => {
+  expectMeant(inScenario(typed), inScenario(meant));
+});
+
+// prettier-ignore
+it.each([
+  ['at 0s drain node HV2; reboot HV2; after 5m resume HV2', 'at 0s drain node HV2; at 10m restart node HV2; at 15m resume node HV2'],
+  ['at 0s fail node HV2; expect SQL online; repair HV2', 'at 0s fail node HV2; expect SQL online at 599s; at 10m repair node HV2'],
+  ['at 0s fail node HV2; expect SQL back; at 1m repair node HV2', 'at 0s fail node HV2; expect SQL serving at 59s; at 1m repair node HV2'],
+  ['at 1m fail node HV2; expect SQL back after 5 min', 'at 1m fail node HV2; expect SQL serving at 6m'],
+])('%j is left to the user, whose first choice is %j', (typed, chosen) => {
+  expect(fixText(inScenario(typed)).text).toBe(inScenario(typed));
+  const isAboutScenario = (title: string): boolean => /^Change to (?:at|expect) /.test(title);
+  expect(accept(inScenario(typed), (fixes) => fixes.find(({ title }) => isAboutScenario(title)))).toBe(inScenario(chosen));
+});
+
+it('keeps a wait that the time of an expectation would not include', () => {
+  const { findings } = findingsOf(inScenario('at 0s fail node HV2; wait 5m; expect SQL online within 1m'));
+  expect(findings.filter(({ code }) => code === 'language/syntax').map(({ fixes }) => fixes)).toEqual([[]]);
+});
