@@ -67,7 +67,7 @@ function exampleSection(example: string): Printout {
   const lines = example.trimEnd().split('\n');
   return section(
     'Example:',
-    lines.map((line) => unwrapped(`  ${line}`)),
+    lines.map((line) => unwrapped(`  ${line}`.trimEnd())),
   );
 }
 

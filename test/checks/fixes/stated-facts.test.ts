@@ -115,7 +115,6 @@ it.each([
   ['tier T { rto = 1 month }', 'rto = 31d', more],
   ['disk D { storage = SAN  size = 1TB 200GB }', 'size = 1224GB', more],
   ['type = sql server', 'resource "G sql server" { type = "SQL Server" }', inRole],
-  ['name = SQL01', 'network_name SQL01', (text: string) => inRole(`${text}  ip_address I { network = LAN }`)],
   ['cluster C { quorum { cloud_witness = contoso } }', 'witness = "contoso"', inCluster],
   ['period = 6', 'failover_period = 6h', inRole],
   ['never_with = SQL', 'group SQL { anti_affinity_class_names = ["G-SQL"]', inRole],

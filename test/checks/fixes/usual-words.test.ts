@@ -146,6 +146,7 @@ it.each([
   [{ more: machine('  dynamic_memory = true') }, 'written as minimum_memory', []],
   [{ more: 'volume "E:"' }, 'Put it inside a disk.', []],
   [{ more: 'nic N' }, 'an adapter inside a node', []],
+  [{ more: 'group G { name = SQL01 }' }, 'clients use is a network_name', ['Change to a network_name']],
   [{ more: 'backup B { interval = 1d  destination = NAS01 }' }, 'write server NAS01', ['Declare server NAS01']],
   [{ cluster: 'cluster C { witness = cloud }' }, 'Put it in a quorum block.', ['Move witness to a quorum block']],
   [{ role: parts.role.replace('memory', 'host = HV1  memory') }, 'Write owner = HV1 in group SQL.', ['Write owner = HV1 in group SQL instead', 'Remove host']],

@@ -33,8 +33,8 @@ it.each([
 it.each([
   ['CRM online in West', 'CRM online on West'],
   ['CRM online at West', 'CRM online on West'],
-  ['CRM runs in site West within 10m', 'CRM online on site West within 10m'],
-  ['CRM fails over to West', 'CRM online on West'],
+  ['CRM runs in site West within 10m', 'CRM serving on site West within 10m'],
+  ['CRM fails over to West', 'CRM serving on West'],
   ['CRM online on Wset', 'CRM online on West'],
   ['CRM online on site west', 'CRM online on site West'],
 ])('a fix changes %s to %s', (typed, fixed) => {

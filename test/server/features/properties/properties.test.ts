@@ -138,7 +138,7 @@ describe('a change in a form', () => {
     [['scenario:Loss'], 'at.1', 'repair A at 20m', ['+  at 20m repair node A']],
     [['scenario:Loss'], 'at.1', '10m undrain B', ['+  at 10m resume node B']],
     [['scenario:Loss'], 'at.1', 'fail B', ['+  at 10m fail node B']],
-    [['scenario:Loss'], 'expect.1', 'VM1 up in 5 min', ['+  expect VM1 online within 5m']],
+    [['scenario:Loss'], 'expect.1', 'VM1 up in 5 min', ['+  expect VM1 serving within 5m']],
     [['scenario:Loss'], 'expect.1', 'no outage of VM1', ['+  expect no outage of VM1']],
     [['scenario:Loss'], 'expect.0', '', ['-  expect VM1 online within 10m']],
   ])('for %j of %s to “%s” is a small edit', async (elements, field, text, lines) => {
