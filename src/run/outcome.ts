@@ -11,6 +11,7 @@ import { formatState } from '../util/text';
 import { checkAllServices } from './all-services';
 import { allOutagesOf } from './applications';
 import { checkNoDataLoss } from './data-loss';
+import { historyOf } from './history';
 import type { RunInput, TimedExpectation } from './input';
 import { observedState } from './observed';
 import { gapsOf, isAvailable, isRecurring, kindsWithOutages, outageReasons, type RunRecord } from './outages';
@@ -26,7 +27,7 @@ import {
   siteOfSubject,
   stateOf,
 } from './subjects';
-import { type ExpectationVerdict, subjectOf, type StateValue, type Subject } from './trace';
+import { type ExpectationVerdict, type Run, subjectOf, type StateValue, type Subject } from './trace';
 
 /** A condition on a state, and a description of what was found. */
 interface Claim {
@@ -400,16 +401,17 @@ function describeUnreported(
   return `It only tests what the cluster reports. ${subject.name}: ${found.detail}. To test what clients get, use 'expect no outage of' or 'expect outage of … below'.`;
 }
 
-/** Checks whether a subject that is expected to be online is still booting at the latest time that is allowed. */
-function isBootingAtDeadline(run: RunRecord, { statement: { term, time }, since_ms }: TimedExpectation): boolean {
-  if (term?.kind !== 'state' || term.state.text !== 'online' || !time || time.kind === 'always') return false;
-  const subject = findSubject(run.cluster, term.subject);
-  const machines = subject ? machinesOfSubject(run.cluster, subject) : [];
-  if (machines.length === 0) return false;
-  const deadline_ms = windowOf(time, since_ms, run.end_ms).to_ms;
-  for (const { to_ms, state } of run.log.periods(run.initial))
-    if (to_ms > deadline_ms) return hasBootingMachine(state, machines);
-  return false;
+/** Returns the expectations that have passed with `online`, although a guest is still booting when their time is over. */
+export function passedWhileBooting(cluster: Cluster, run: Run): readonly TimedExpectation[] {
+  return run.input.expectations.filter(({ statement: { term, time }, since_ms }, index) => {
+    if (term?.kind !== 'state' || term.state.text !== 'online' || !time || time.kind === 'always') return false;
+    const subject = findSubject(cluster, term.subject);
+    const machines = subject ? machinesOfSubject(cluster, subject) : [];
+    if (machines.length === 0 || !run.verdicts[index]?.passed) return false;
+    const deadline_ms = windowOf(time, since_ms, run.end_ms).to_ms;
+    const step = run.events.findLastIndex(({ time_ms }) => time_ms <= deadline_ms) + 1;
+    return hasBootingMachine(historyOf(run).at(step), machines);
+  });
 }
 
 /** What has ended a run while more would have happened, and when. */
@@ -455,12 +457,11 @@ export function checkExpectations(
   const note = judgement?.passed
     ? (describeUnreported(run, expectation) ?? describeUncounted(run, expectation, input))
     : undefined;
-  const isStillBooting = judgement?.passed === true && isBootingAtDeadline(run, expectation);
   return {
     text,
     place,
     ...(judgement ?? unknown),
-    ...(isStillBooting && { isStillBooting }),
+
     ...(note !== undefined && { note }),
   };
 }

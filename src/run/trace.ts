@@ -299,8 +299,6 @@ export interface ExpectationVerdict {
   readonly firstDown?: Subject;
   /** It limits the outages of something that never serves in the run, so it cannot fail. */
   readonly neverServes?: true;
-  /** It has passed with `online`, but a guest is still booting when its time is over. */
-  readonly isStillBooting?: true;
   /** Names an outage despite which it passed: one before the time from which it counts, or one that the cluster does not report. */
   readonly note?: string;
 }

@@ -32,6 +32,7 @@ import { cautionTexts, describeRefusal } from '../../presentation/result/caution
 import { describeResult } from '../../presentation/result/headline';
 import { describeUntestedScenario } from '../../presentation/result/untested';
 import { formatIgnoredValues } from '../../presentation/tolerance/design-verdict';
+import { passedWhileBooting } from '../../run/outcome';
 import type { Run } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
 import { countOf, paragraph } from '../../util/text';
@@ -57,11 +58,9 @@ function withNotes(cluster: Cluster, run: Run, result: ScenarioResult, strict: b
     ...assumedOfRestarts(run),
     ...caveatsOfRun(cluster, run),
     ...result.expectations.flatMap(({ text, note }) => (note === undefined ? [] : `expect ${text}: ${note}`)),
-    ...run.verdicts
-      .filter(({ isStillBooting }) => isStillBooting)
-      .map(
-        ({ text }) => `expect ${text}: It is still booting then. To test that clients can use it, expect 'serving'.`,
-      ),
+    ...passedWhileBooting(cluster, run).map(
+      ({ text }) => `expect ${text}: It is still booting then. To test that clients can use it, expect 'serving'.`,
+    ),
   ];
   return {
     ...result,
