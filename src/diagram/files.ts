@@ -4,8 +4,7 @@ import type { Place } from '../language/declaration';
 import type { Cluster } from '../model/cluster';
 import type { VirtualMachine } from '../model/elements';
 import { disksUsedBy } from '../model/needs/storage';
-import { resolveInGroup, type Resolution } from '../model/paths';
-import { shareOfPath } from '../model/shares';
+import { declaredVolumeOf, resolveInGroup, type Resolution } from '../model/paths';
 import type { PathValue } from '../model/values';
 import { groupBy } from '../util/arrays';
 
@@ -74,7 +73,7 @@ export type FileLocation = string | PathRoot;
 export function fileLocationOf(cluster: Cluster, path: string, group: string): FileLocation {
   const found = resolveInGroup(cluster, path, group);
   if (found.kind === 'volume') return found.disk.key;
-  return (found.kind === 'share' ? shareOfPath(cluster, path)?.key : undefined) ?? pathRootOf(found);
+  return declaredVolumeOf(found)?.disk.key ?? pathRootOf(found);
 }
 
 export interface LocatedFile extends StoredFile {

@@ -57,8 +57,8 @@ export function membersOf(host: Cluster, { values }: GuestCluster | NlbCluster):
   return [...new Set(machines)].filter((machine) => machine !== undefined);
 }
 
-/** Settings that a guest cluster takes from its host cluster if it does not set them. */
-const inherited = [
+/** The settings of a cluster that a guest cluster can state. */
+const clusterSettings = [
   'same_subnet_delay',
   'same_subnet_threshold',
   'cross_subnet_delay',
@@ -75,17 +75,12 @@ function blankBlock({ block }: { readonly block: Block }, keyword: string): Bloc
   return { ...block, keyword: { ...block.keyword, text: keyword }, items: [] };
 }
 
-/** Returns the settings of a guest cluster: its own, else those of the host cluster, else the defaults of its version. */
-function settingsOf(host: Cluster, guest: GuestCluster, version: Version): ClusterSettings {
+/** Returns the settings of a guest cluster: its own, else the defaults of its version. It knows nothing of its hosts. */
+function settingsOf(guest: GuestCluster, version: Version): ClusterSettings {
   const element: Element<'cluster'> = bindElement('cluster', blankBlock(guest, 'cluster'), bindingFor(version, guest));
-  const { settings } = host;
-  const given = inherited.flatMap((name) => {
-    const own = attributeItemsOf(guest, name);
-    if (own.length > 0) return [{ name, value: guest.values[name], items: own }];
-    if (!settings || (name === 'dynamic_quorum' && !profileFor(version).dynamicQuorum)) return [];
-    const items = attributeItemsOf(settings, name);
-    return items.length > 0 ? [{ name, value: settings.values[name], items }] : [];
-  });
+  const given = clusterSettings
+    .map((name) => ({ name, value: guest.values[name], items: attributeItemsOf(guest, name) }))
+    .filter(({ items }) => items.length > 0);
   return {
     ...element,
     name: guest.name,
@@ -173,7 +168,7 @@ export function guestModel(
   const resources = guest.groups.flatMap((group) => group.resources);
   return {
     name: guest.name,
-    settings: settingsOf(host, guest, version),
+    settings: settingsOf(guest, version),
     version,
     profile: profileFor(version),
     tolerates: 0,

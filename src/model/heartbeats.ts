@@ -7,6 +7,7 @@ import type { Cluster } from './cluster';
 import { isVirtualMachine, attributeItemsOf, type ClusterNode, type Network } from './elements';
 import { carriesClients, carriesHeartbeats, isConnected } from './networks';
 import { areInDifferentSites } from './sites';
+import { networksOfMachine } from './virtual-switches';
 
 /** First release with separate heartbeat settings between sites. */
 const firstWithSiteHeartbeats = '2016';
@@ -45,10 +46,29 @@ export function heartbeatNetworks(cluster: Cluster, node: ClusterNode): readonly
   return attachments(cluster, node).heartbeats;
 }
 
+/**
+ * Returns the keys of the networks of a member of a guest cluster, on the host where it starts: those of its virtual
+ * switches, or else those for clients.
+ */
+function networksOfMember({ hostNodeOf }: Cluster, host: Cluster, member: ClusterNode): readonly string[] {
+  const machine = host.virtualMachines.get(member.key);
+  if (!machine) return [];
+  const stated = host.groups.get(machine.group)?.values.owner ?? machine.values.host;
+  const node = hostNodeOf?.(machine) ?? host.nodes.get(stated?.key);
+  if (!node) return [];
+  const ofSwitches = networksOfMachine(host, machine);
+  const networks = ofSwitches.length > 0 ? ofSwitches : host.networks.all.filter(carriesClients);
+  return networks.filter((network) => isConnected(node, network)).map(({ key }) => key);
+}
+
+function subnetsOf(cluster: Cluster, node: ClusterNode): readonly string[] {
+  return cluster.host ? networksOfMember(cluster, cluster.host, node) : heartbeatNetworks(cluster, node);
+}
+
 /** Checks whether two nodes share a network that carries heartbeats; networks that are not declared count as shared. */
 function sharesSubnet(cluster: Cluster, left: ClusterNode, right: ClusterNode): boolean {
-  const own = heartbeatNetworks(cluster, left);
-  const other = heartbeatNetworks(cluster, right);
+  const own = subnetsOf(cluster, left);
+  const other = subnetsOf(cluster, right);
   return own.length === 0 || other.length === 0 || own.some((key) => other.includes(key));
 }
 

@@ -13,6 +13,12 @@ import {
   type VolumeIndex,
 } from './volume-index';
 
+/** A volume that the design declares, with its disk. */
+export interface DeclaredVolume {
+  readonly volume: Volume;
+  readonly disk: Disk;
+}
+
 /** The target of a Windows path. */
 export type Resolution =
   /** A volume of a declared disk. If only some nodes know the GUID in the path, `onlyOn` contains their keys. */
@@ -25,8 +31,13 @@ export type Resolution =
     }
   /** A local drive. `nodes` contains the keys of the nodes that have it. */
   | { readonly kind: 'local'; readonly drive: string; readonly nodes: readonly string[] }
-  /** A file share: `\\server\share`. */
-  | { readonly kind: 'share'; readonly server: string; readonly share: string }
+  /** A file share: `\\server\share`. A disk can declare it as its volume. */
+  | {
+      readonly kind: 'share';
+      readonly server: string;
+      readonly share: string;
+      readonly declared: DeclaredVolume | undefined;
+    }
   /** A volume that the design does not declare. */
   | { readonly kind: 'unknown'; readonly volume: string };
 
@@ -126,16 +137,28 @@ export function resolvePath(cluster: Mapped, path: string): Resolution {
     if (named) return named;
   }
   const index = cluster.paths;
-  const key = path.toLowerCase();
-  for (let end = endWithin(key, index.deepest); end >= 0; end = end === 0 ? -1 : key.lastIndexOf('\\', end - 1)) {
-    const volume = index.byPath.get(key.slice(0, end));
-    if (volume) return onVolume(cluster, volume, addressing(cluster, volume), undefined);
-  }
+  const volume = innermostVolume(index, path);
+  if (volume) return onVolume(cluster, volume, addressing(cluster, volume), undefined);
   const shared = sharedVolumePath.exec(path)?.[0];
   if (shared !== undefined && cluster.profile.sharedVolumes) return { kind: 'unknown', volume: shared };
   const drive = path.split('\\', 1)[0] ?? '';
   const nodes = index.drives.get(drive.toLowerCase());
   return nodes ? { kind: 'local', drive, nodes } : { kind: 'unknown', volume: drive };
+}
+
+/** Returns the declared volume that a path leads to, which can be a file share. */
+export function declaredVolumeOf(found: Resolution): DeclaredVolume | undefined {
+  if (found.kind === 'share') return found.declared;
+  return found.kind === 'volume' ? found : undefined;
+}
+
+function innermostVolume(index: PathIndex, path: string): Volume | undefined {
+  const key = path.toLowerCase();
+  for (let end = endWithin(key, index.deepest); end >= 0; end = end === 0 ? -1 : key.lastIndexOf('\\', end - 1)) {
+    const volume = index.byPath.get(key.slice(0, end));
+    if (volume) return volume;
+  }
+  return undefined;
 }
 
 /** Returns the end of the longest part of a path that can be the path of a volume. */
@@ -156,8 +179,12 @@ function byGuidOrShare(cluster: Mapped, path: string): Resolution | undefined {
       ? onVolume(cluster, found.volume, found.onlyOn === undefined ? 'guid' : 'node_guid', found.onlyOn)
       : { kind: 'unknown', volume: `\\\\?\\Volume{${guid}}` };
   }
-  const share = sharePath.exec(path);
-  return share ? { kind: 'share', server: share[1] ?? '', share: share[2] ?? '' } : undefined;
+  const [root, server = '', share = ''] = sharePath.exec(path) ?? [];
+  if (root === undefined) return undefined;
+  const volume = innermostVolume(cluster.paths, path);
+  const namesShare = (volume?.path?.text.length ?? 0) >= root.length;
+  const disk = volume && namesShare ? cluster.disks.get(volume.disk) : undefined;
+  return { kind: 'share', server, share, declared: volume && disk && { volume, disk } };
 }
 
 /**

@@ -1,8 +1,10 @@
-/** SMB file shares: the disks that are shares, and who serves the share in a path. */
+/** SMB file shares: the disks that are shares, who serves the share in a path, and which disk holds its files. */
 
 import { memoize } from '../util/memoize';
 import type { Cluster } from './cluster';
 import type { ClusterNode, Disk, Group, Server, Storage, VirtualMachine } from './elements';
+import { findGroup } from './guest-clusters';
+import { declaredVolumeOf, resolveInGroup, resolvePath } from './paths';
 
 /** A computer or role of the design that serves file shares. */
 export type ShareHost = Server | ClusterNode | VirtualMachine | Group;
@@ -16,13 +18,25 @@ export function isShare(cluster: Cluster, { key, values }: Disk): boolean {
 }
 
 /** Returns the declared file share that contains a path `\\server\share\…`. If several match, the longest one. */
-export function shareOfPath({ disks, paths }: Cluster, path: string): Disk | undefined {
-  const parts = path.toLowerCase().split('\\');
-  for (let count = parts.length; count >= shareParts; count -= 1) {
-    const volume = paths.byPath.get(parts.slice(0, count).join('\\'));
-    if (volume) return disks.get(volume.disk);
-  }
-  return undefined;
+export function shareOfPath(cluster: Cluster, path: string): Disk | undefined {
+  const found = resolvePath(cluster, path);
+  return found.kind === 'share' ? found.declared?.disk : undefined;
+}
+
+/**
+ * Returns the disk on which a file takes space: that of its volume or declared share, or else that of the folder which a
+ * file server of the design shares. `found`: the resolved path.
+ */
+export function diskOfPath(cluster: Cluster, path: string, found = resolvePath(cluster, path)): Disk | undefined {
+  const declared = declaredVolumeOf(found);
+  if (declared || found.kind !== 'share') return declared?.disk;
+  const share = cluster.resources.get(found.share.toLowerCase());
+  if (share?.kind !== 'file_share' || !share.values.path) return undefined;
+  const role = findGroup(cluster, share.group);
+  const names = role ? computerNamesOf(role) : [];
+  if (!computerKeysIn(path).some((key) => names.includes(key))) return undefined;
+  const onServer = [share.values.path.text.replace(/\\$/, ''), ...path.split('\\').slice(shareParts)].join('\\');
+  return declaredVolumeOf(resolveInGroup(cluster, onServer, share.group))?.disk;
 }
 
 /** Returns the names under which clients find a role: its network names, addresses and file server. A scale-out file server also has that of the role. */

@@ -4,7 +4,7 @@ import type { Cluster } from './cluster';
 import { isVirtualMachine, type Disk, type Vhd } from './elements';
 import { savedMemoryOf } from './free-space';
 import { disksUsedBy } from './needs/storage';
-import { resolvePath } from './paths';
+import { diskOfPath } from './shares';
 
 /** A dynamic disk only takes what it holds. Infinity if that is not known. */
 function fileSizeOf({ values: { kind, size, used_size } }: Vhd): number {
@@ -21,13 +21,13 @@ function fileSizesByDisk(cluster: Cluster): ReadonlyMap<string, number> {
     const vhds = isVirtualMachine(user) ? user.vhds : [];
     const withVhds = new Set<Disk>();
     for (const vhd of vhds) {
-      const found = resolvePath(cluster, vhd.path.text);
-      if (found.kind !== 'volume') continue;
+      const disk = diskOfPath(cluster, vhd.path.text);
+      if (!disk) continue;
       const memory = isVirtualMachine(user) && withVhds.size === 0 ? savedMemoryOf(user) : 0;
       // Several virtual machines can share a file.
-      append(sizes, found.disk.key, memory + (counted.has(vhd.key) ? 0 : fileSizeOf(vhd)));
+      append(sizes, disk.key, memory + (counted.has(vhd.key) ? 0 : fileSizeOf(vhd)));
       counted.add(vhd.key);
-      withVhds.add(found.disk);
+      withVhds.add(disk);
     }
     for (const disk of disksUsedBy(cluster, user)) if (!withVhds.has(disk)) append(sizes, disk.key, Infinity);
   }

@@ -238,7 +238,7 @@ describe('the final state of guest clusters', () => {
     expect(endOf(design, lines).at(2)).toBe('serving');
   });
 
-  it('takes its heartbeat from its own settings, else from the host cluster, else from its release', () => {
+  it('takes its heartbeat from its own settings, else from its release, and never from the host cluster', () => {
     const detected = (design: string): number | undefined =>
       runOf(clusterOf(design), ['0s crash virtual_machine A']).events.find(
         ({ kind, subject }) => kind === 'membership' && subject.cluster === 'FC',
@@ -248,8 +248,8 @@ describe('the final state of guest clusters', () => {
       detected(three),
       detected(three.replace('members', 'version = "2022"  members')),
       detected(host),
-      detected(host.replace('members', 'same_subnet_threshold = 5  members')),
-    ]).toEqual([5000, 20_000, 7000, 5000]);
+      detected(host.replace('members', 'same_subnet_threshold = 6  members')),
+    ]).toEqual([5000, 20_000, 5000, 6000]);
   });
 });
 

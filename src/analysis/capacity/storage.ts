@@ -3,8 +3,8 @@ import type { Cluster } from '../../model/cluster';
 import type { Disk, VirtualMachine } from '../../model/elements';
 import { savedMemoryOf, volumeSizeFor, withFreeSpace } from '../../model/free-space';
 import { filePathsOf, providersOf, providersOfPath, type StorageProvider } from '../../model/needs/storage';
-import { resolvePath } from '../../model/paths';
 import { storagesOf } from '../../model/replicas';
+import { diskOfPath } from '../../model/shares';
 import { siteOf } from '../../model/sites';
 import { groupBy, sumBy } from '../../util/arrays';
 import { grow } from '../variants/with-values';
@@ -70,7 +70,7 @@ function sitesOfDisk(cluster: Cluster, disk: Disk): readonly (string | undefined
   return storages.length === 0 ? [undefined] : storages.map((storage) => siteOf(cluster, storage));
 }
 
-/** Returns the site of each copy of a file that is on a share or on the drive of a node. */
+/** Returns the site of each copy of a file that is on an undeclared share or on the drive of a node. */
 function sitesOfFile(
   cluster: Cluster,
   { group, values }: VirtualMachine,
@@ -81,11 +81,6 @@ function sitesOfFile(
   if (holder?.kind === 'disk') return sitesOfDisk(cluster, holder);
   const hasPlace = holder?.kind === 'storage' || holder?.kind === 'server' || holder?.kind === 'node';
   return [hasPlace ? siteOf(cluster, holder) : undefined];
-}
-
-function diskOfPath(cluster: Cluster, path: string): Disk | undefined {
-  const found = resolvePath(cluster, path);
-  return found.kind === 'volume' ? found.disk : undefined;
 }
 
 /** Returns the file for the memory of a virtual machine. It is with its configuration, by default beside its first disk. */

@@ -12,7 +12,7 @@ import { isAvailabilityGroup, type ClusterNode, type Group, type Resource, type 
 import { filePathsOf, providersOfPath } from '../../model/needs/storage';
 import { networkOfAddress } from '../../model/networks';
 import { nodesThatCanTake } from '../../model/owners';
-import { hostVolumeOf, resolvePath } from '../../model/paths';
+import { declaredVolumeOf, hostVolumeOf, resolvePath } from '../../model/paths';
 import { computerKeysIn } from '../../model/shares';
 import { dependencyKeys } from '../../model/values';
 import { distinct, groupBy } from '../../util/arrays';
@@ -149,7 +149,7 @@ function unnamedUsers(cluster: Cluster, isDeleted: (place: Place) => boolean, ne
       ...(knowing.every(isGone) ? knowing : []),
       ...providersOfPath(cluster, path, group),
       ...names,
-      found.kind === 'volume' ? found.volume : undefined,
+      declaredVolumeOf(found)?.volume,
     ].some(isMissed);
   };
   // A dependency can name a Cluster Shared Volume, which is not a resource.

@@ -4,7 +4,7 @@ import type { Edit } from '../../language/declaration';
 import { writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { isVirtualMachine, type Resource, type VirtualMachine } from '../../model/elements';
-import { resolvePath } from '../../model/paths';
+import { declaredVolumeOf, resolvePath } from '../../model/paths';
 import type { PathValue } from '../../model/values';
 import { folderNameOf } from './unused-values';
 
@@ -33,8 +33,7 @@ export function isInFolder(path: string, folder: string): boolean {
 
 /** Returns the part of a path up to the folder with a name. A volume or share with that name does not count. */
 export function folderNamed(cluster: Cluster, path: string, name: string): string | undefined {
-  const found = resolvePath(cluster, path);
-  const root = found.kind === 'volume' ? (found.volume.path?.text ?? '') : '';
+  const root = declaredVolumeOf(resolvePath(cluster, path))?.volume.path?.text ?? '';
   const fixed = Math.max(root.split('\\').length, path.startsWith('\\\\') ? 4 : 1);
   const parts = path.split('\\');
   const at = parts.findIndex(

@@ -6,9 +6,9 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Disk, Group, VirtualMachine } from '../../model/elements';
 import { bytesPerMb, machineOverheadMb } from '../../model/memory';
 import { nodesWithPath } from '../../model/owners';
-import { resolvePath } from '../../model/paths';
 import { formatSpace } from '../../model/pool-space';
 import { logicalProcessorsOf } from '../../model/processors';
+import { diskOfPath, shareOfPath } from '../../model/shares';
 import { groupBy } from '../../util/arrays';
 import { nodesByFreeMemory } from './change-element';
 import { requireAll } from './dependency';
@@ -67,29 +67,34 @@ function filePlaces(cluster: Cluster, growth: FileGrowth = new Map()): readonly 
   const shares = new Set<string>();
   for (const { vhds } of cluster.virtualMachines.all) {
     for (const { path, values } of vhds) {
-      const found = resolvePath(cluster, path.text);
+      const disk = diskOfPath(cluster, path.text);
       const share = /^\\\\[^\\?]+\\[^\\]+/.exec(path.text)?.[0];
       if (share !== undefined) shares.add(share);
-      if (found.kind !== 'volume') continue;
-      const { files = 0, bytes = 0 } = used.get(found.disk) ?? {};
-      used.set(found.disk, {
+      if (!disk) continue;
+      const { files = 0, bytes = 0 } = used.get(disk) ?? {};
+      used.set(disk, {
         files: files + 1,
         bytes: bytes + (values.used_size ?? values.size ?? 0) + (growth.get(path.text) ?? 0),
       });
     }
   }
-  const volumes = cluster.disks.all.flatMap((disk): readonly FilePlace[] => {
-    const { shared_volume: isShared, clustered, size } = disk.values;
-    const path = isShared && clustered ? disk.volumes[0]?.path?.text : undefined;
-    if (path === undefined) return [];
+  const placeOn = (disk: Disk, path: string, name: string): FilePlace => {
+    const { size } = disk.values;
     const { files = 0, bytes = 0 } = used.get(disk) ?? {};
     const free = size === undefined ? '' : ` · ${formatSpace(Math.max(0, size - bytes), Math.floor)} free`;
     const nodes = nodesWithPath(cluster, disk);
-    const fullness = fullnessOf(size, files, bytes);
-    const score = cluster.nodes.all.length - nodes.length + fullness;
-    return [{ path, label: disk.name + free, nodes, score, free: size && size - bytes }];
+    const score = cluster.nodes.all.length - nodes.length + fullnessOf(size, files, bytes);
+    return { path, label: name + free, nodes, score, free: size && size - bytes };
+  };
+  const volumes = cluster.disks.all.flatMap((disk) => {
+    const path = disk.values.shared_volume && disk.values.clustered ? disk.volumes[0]?.path?.text : undefined;
+    return path === undefined ? [] : placeOn(disk, path, disk.name);
   });
-  return [...volumes, ...[...shares].map((path) => ({ path, label: path, nodes: cluster.nodes.all, score: 1 }))];
+  const onShares = [...shares].map((path): FilePlace => {
+    const disk = shareOfPath(cluster, path);
+    return disk ? placeOn(disk, path, path) : { path, label: path, nodes: cluster.nodes.all, score: 1 };
+  });
+  return [...volumes, ...onShares];
 }
 
 /**
@@ -111,8 +116,7 @@ export function spreadOverPlaces(
       : lowest(places, ({ score, free }) => (areSized ? -free : score));
     if (!best) return undefined;
     best.free -= bytes;
-    const found = resolvePath(cluster, best.path);
-    best.score += fullnessOf(found.kind === 'volume' ? found.disk.values.size : undefined, 1, bytes);
+    best.score += fullnessOf(diskOfPath(cluster, best.path)?.values.size, 1, bytes);
     return writeString(best.path);
   };
 }

@@ -4,7 +4,7 @@ import type { Edit } from '../../language/declaration';
 import { writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { Volume } from '../../model/elements';
-import { resolveInGroup } from '../../model/paths';
+import { declaredVolumeOf, resolveInGroup } from '../../model/paths';
 import { groupBy, unique } from '../../util/arrays';
 import { isInFolder, resourcesAndMachines, writtenPathsOf } from './machine-folder';
 
@@ -24,8 +24,8 @@ export function movePathsOfVolume(
     own !== undefined && own.text.length > old.length && isInFolder(own.text, old);
   const files = resourcesAndMachines(cluster).flatMap((resource) =>
     writtenPathsOf(resource).filter(({ text }) => {
-      const found = isInFolder(text, old) ? resolveInGroup(cluster, text, resource.group) : undefined;
-      return found?.kind === 'volume' && (found.volume === volume || isMounted(found.volume));
+      const found = isInFolder(text, old) ? declaredVolumeOf(resolveInGroup(cluster, text, resource.group)) : undefined;
+      return found !== undefined && (found.volume === volume || isMounted(found.volume));
     }),
   );
   const mountPoints = cluster.volumes.filter(isMounted).flatMap((one) => one.path ?? []);

@@ -1,8 +1,8 @@
 /** Facts about disks, volumes and the files on them. */
 
-import { isDiskResource, type VirtualMachine } from '../../model/elements';
+import { isDiskResource, type Disk, type VirtualMachine } from '../../model/elements';
 import { savedMemoryOf } from '../../model/free-space';
-import { resolvePath, type Resolution } from '../../model/paths';
+import { diskOfPath } from '../../model/shares';
 import { ofEach } from '../../util/arrays';
 import { disksByStorage, isLettered, isPartlyConnected, mountHostOf } from '../queries/disks';
 import { allGroupsIn, disksIn, elementsIn, groupsIn, machinesIn, ofResources } from '../queries/elements';
@@ -21,17 +21,18 @@ export const storageFacts: FactTable<StorageFacts> = {
   storedOnDisk: {
     about: ['virtual_machine', 'virtual_machine_configuration'],
     collect: (bound, design) =>
-      ofEach(storedPathsIn(bound, design), ({ path, vhd, resolution }) =>
-        resolution.kind === 'volume' ? [[resolution.disk.key, vhd ?? path] as const] : [],
-      ),
+      ofEach(storedPathsIn(bound, design), ({ path, vhd, resolution }) => {
+        const disk = diskOfPath(design.cluster, path.text, resolution);
+        return disk ? [[disk.key, vhd ?? path] as const] : [];
+      }),
   },
   savedMemoryOnDisk: {
     about: ['virtual_machine'],
     collect: (bound, design) =>
       ofEach(machinesIn(bound), (machine) => {
         const bytes = savedMemoryOf(machine);
-        const folder = bytes === 0 ? undefined : configurationVolumeOf(machine, design);
-        return folder?.kind === 'volume' ? [[folder.disk.key, bytes] as const] : noFacts;
+        const disk = bytes === 0 ? undefined : configurationDiskOf(machine, design);
+        return disk ? [[disk.key, bytes] as const] : noFacts;
       }),
   },
   childrenOfDisk: {
@@ -39,8 +40,8 @@ export const storageFacts: FactTable<StorageFacts> = {
     collect: (bound, { cluster }) =>
       ofEach(machinesIn(bound), ({ vhds }) =>
         ofEach(vhds, (vhd) => {
-          const found = vhd.values.parent && resolvePath(cluster, vhd.values.parent.text);
-          return found?.kind === 'volume' ? [[found.disk.key, vhd] as const] : [];
+          const disk = vhd.values.parent && diskOfPath(cluster, vhd.values.parent.text);
+          return disk ? [[disk.key, vhd] as const] : [];
         }),
       ),
   },
@@ -84,13 +85,14 @@ export const storageFacts: FactTable<StorageFacts> = {
   },
 };
 
-/** Resolves the folder of a virtual machine's configuration. By default it is that of its first file. */
-function configurationVolumeOf(machine: VirtualMachine, { cluster, facts }: Checked): Resolution | undefined {
+/** Returns the disk with a virtual machine's configuration. By default it is that of its first file. */
+function configurationDiskOf(machine: VirtualMachine, { cluster, facts }: Checked): Disk | undefined {
   const { configuration, configuration_path: path = machine.vhds[0]?.path } = machine.values;
-  if (machine.group === '') return path && resolvePath(cluster, path.text);
+  if (machine.group === '') return path && diskOfPath(cluster, path.text);
   const declared = configuration && facts.files(configuration.key)[0];
   const own = facts.files(machine.key);
-  return (declared ?? own.find(({ role }) => role === 'configuration') ?? own[0])?.resolution;
+  const file = declared ?? own.find(({ role }) => role === 'configuration') ?? own[0];
+  return file && diskOfPath(cluster, file.path.text, file.resolution);
 }
 
 /** Facts about storage that only some nodes can access. They depend on the facts of earlier steps. */

@@ -17,7 +17,6 @@ import { possibleOwners, reaches } from '../../model/owners';
 import { driveKeysOf, hostVolumeOf, resolvePath, type Resolution } from '../../model/paths';
 import { witnessDisk } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
-import { shareOfPath } from '../../model/shares';
 import { hasKnownNetworks } from '../../model/single-paths';
 import type { DisksOfGroup, Checked } from '../facts/types';
 import { ruleThresholds } from '../phrases';
@@ -208,8 +207,8 @@ function disksUsed(design: Checked, group: Group): ReadonlySet<Disk> {
     if (isVirtualMachine(resource)) {
       for (const { disk } of resource.passthroughDisks) disks.add(cluster.disks.get(disk.key));
     }
-    for (const { path, resolution, role } of filesOfResource(design, resource)) {
-      if (resolution.kind === 'share') disks.add(shareOfPath(cluster, path.text));
+    for (const { resolution, role } of filesOfResource(design, resource)) {
+      if (resolution.kind === 'share') disks.add(resolution.declared?.disk);
       if (resolution.kind !== 'volume') continue;
       const home = diskHomeOf(cluster, resolution.disk);
       const isElsewhere = role === 'parent' && home.kind === 'group' && home.group !== group;

@@ -72,20 +72,15 @@ function guestScope(cluster: Cluster, element: GuestCluster): QuorumScope {
     nodes: members,
     voters: members,
     sites: 1,
-    isStatic: !hasDynamicQuorum(profile, element, cluster.settings),
+    isStatic: !hasDynamicQuorum(profile, element),
   };
 }
 
-/**
- * Checks whether dynamic quorum is enabled. `owners`: the cluster and, for a guest cluster, the host cluster, whose
- * setting is the default.
- */
 function hasDynamicQuorum(
   { dynamicQuorum }: VersionProfile,
-  ...owners: readonly (ClusterSettings | GuestCluster | undefined)[]
+  owner: ClusterSettings | GuestCluster | undefined,
 ): boolean {
-  const settings = owners.map((owner) => owner && attributeIn(owner.block, 'dynamic_quorum')?.value);
-  const written = settings.find((value) => value !== undefined);
+  const written = owner && attributeIn(owner.block, 'dynamic_quorum')?.value;
   return dynamicQuorum && !(written?.kind === 'name' && written.text === 'false');
 }
 

@@ -13,7 +13,7 @@ export const guestBlocks = {
     label: 'name',
     labelConstraints: computerName,
     top: true,
-    doc: 'A guest cluster: a failover cluster whose nodes are virtual machines.',
+    doc: 'A guest cluster: a failover cluster whose nodes are virtual machines. It has its own heartbeat and quorum settings.',
     source: sources.guestClustering,
     blocks: ['quorum', 'group'],
     attributes: {
@@ -47,8 +47,14 @@ export const guestBlocks = {
       },
       same_subnet_delay: { ...heartbeat.same_subnet_delay },
       same_subnet_threshold: { ...heartbeat.same_subnet_threshold },
-      cross_subnet_delay: { ...heartbeat.cross_subnet_delay },
-      cross_subnet_threshold: { ...heartbeat.cross_subnet_threshold },
+      cross_subnet_delay: {
+        ...heartbeat.cross_subnet_delay,
+        doc: 'Time between two heartbeats of members that start on different subnets.',
+      },
+      cross_subnet_threshold: {
+        ...heartbeat.cross_subnet_threshold,
+        doc: 'Number of heartbeats that a member on another subnet can miss before it is declared down.',
+      },
       dynamic_quorum: { ...heartbeat.dynamic_quorum },
     },
   },

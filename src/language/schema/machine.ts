@@ -40,7 +40,7 @@ export const machineBlocks = {
         since: '2008R2',
         property: 'MemoryMinimum',
         unknownIfAbsent: false,
-        doc: 'Minimum memory with dynamic memory.',
+        doc: 'Minimum memory with dynamic memory. The simulation never gives a virtual machine less than its startup memory.',
       },
       maximum_memory: {
         label: 'Maximum',
@@ -63,7 +63,7 @@ export const machineBlocks = {
         since: '2008R2',
         property: 'MemoryDemand',
         unknownIfAbsent: false,
-        doc: 'Memory that the guest really uses, with dynamic memory. Once it runs, the virtual machine takes 120 % of this value, within its minimum and maximum. Placement, live migration and saving then use that amount.',
+        doc: 'Memory that the guest really uses, with dynamic memory. Once it runs, the virtual machine takes 120 % of this value, but at least its startup memory and at most its maximum. Placement, live migration and saving then use that amount.',
         source: sources.dynamicMemory,
       },
       processors: {

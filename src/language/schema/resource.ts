@@ -101,7 +101,7 @@ export const commonResourceAttributes = {
     max: forever,
     default: 180_000,
     property: 'PendingTimeout',
-    doc: 'Maximum time without progress while the resource comes online or goes offline.',
+    doc: 'Maximum time without progress while the resource comes online or goes offline. In the simulation, a virtual machine always makes progress.',
     source: sources.resourceProperties,
   },
   deadlock_timeout: {
@@ -124,7 +124,7 @@ export const commonResourceAttributes = {
     plausible: plausible.pollInterval,
     default: 5000,
     property: 'LooksAlivePollInterval',
-    doc: 'Time between two basic health checks.',
+    doc: 'Time between two basic health checks. They notice a lost disk, network or workload.',
     source: sources.resourceProperties,
   },
   is_alive_poll_interval: {
@@ -291,7 +291,7 @@ export const resourceBlocks = {
         default: false,
         since: '2012',
         property: 'Scale Out File Server',
-        doc: 'Whether it serves its shares on every node at once. It then needs no IP address or network name.',
+        doc: 'Whether it serves its shares on every node at once. It then needs no IP address or network name. In a guest cluster, it is simulated like an ordinary file server.',
         source: sources.scaleOutFileServer,
       },
     },

@@ -41,7 +41,7 @@ export const storageBlocks = {
         to: 'network',
         defaultText: 'unknown, so the loss of a network is not tested',
         unknownIfAbsent: 'cabling',
-        doc: 'Networks that lead to the storage. Each adapter on one of these networks gives its node one path to the storage.',
+        doc: 'Networks that lead to the storage. Each adapter on one of these networks gives its node one path to the storage. Storage Spaces Direct uses any cluster network, so its networks are only checked.',
         source: sources.multipath,
       },
       switches: {
@@ -216,7 +216,7 @@ export const storageBlocks = {
         label: 'In the cluster',
         type: 'boolean',
         default: true,
-        doc: 'Whether the disk is in the cluster.',
+        doc: 'Whether the disk is in the cluster. A file share works on every node without that.',
         source: sources.achievingAvailability,
       },
       shared_volume: {

@@ -14,7 +14,7 @@ import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { collectionOfKind } from '../../model/kinds';
-import { resolvePath } from '../../model/paths';
+import { diskOfPath } from '../../model/shares';
 import { isPool } from '../../model/pools';
 import type {
   FieldChoice,
@@ -142,12 +142,12 @@ class FormBuilder {
       const isDefault = block.parent?.keyword === 'defaults';
       const attribute = attributesOf(this.#cluster, blocks).find(({ schema }) => !isDefault && schema.position === 1);
       const field = attribute && attributeField(this.#cluster, blocks, attribute, this.#findings);
-      const home = block.keyword === 'vhd' ? resolvePath(this.#cluster, block.label) : undefined;
+      const home = block.keyword === 'vhd' ? diskOfPath(this.#cluster, block.label) : undefined;
       const row = {
         step,
         label: shortLabelOf(block),
         detail: `${capitalised(block.schema.noun)} ${block.label}`.trim(),
-        field: field && home?.kind === 'volume' ? { ...field, note: `on ${home.disk.name}` } : field,
+        field: field && home ? { ...field, note: `on ${home.name}` } : field,
         canDelete: blocks.every(({ own }) => own),
         findings: this.#findings.takeAt(placesOf(blocks)),
       };

@@ -19,7 +19,7 @@ import type { Position } from '../../language/span';
 import type { Design } from '../../model/design';
 import { isDiskResource, type Resource } from '../../model/elements';
 import { labelOfKind } from '../../model/kinds';
-import { resolvePath } from '../../model/paths';
+import { declaredVolumeOf, resolvePath } from '../../model/paths';
 import type { Ref } from '../../model/values';
 import { includedUriOf } from '../workspace/includes';
 import {
@@ -46,8 +46,8 @@ function targetOf(subject: NamedSubject, where: SyntaxPosition): Target | undefi
   if (name) return { from: { declaration, span: name.span }, to: name.declared.place };
   const path = pathAt(where);
   if (!path) return undefined;
-  const found = resolvePath(subject.design.cluster, path.text);
-  if (found.kind !== 'volume') return undefined;
+  const found = declaredVolumeOf(resolvePath(subject.design.cluster, path.text));
+  if (!found) return undefined;
   const { block, declaration: of } = found.volume;
   return { from: { declaration, span: path.span }, to: { declaration: of, span: (block.label ?? block.keyword).span } };
 }

@@ -9,7 +9,7 @@ import {
   providersOfWitness,
   type StorageProvider,
 } from '../../model/needs/storage';
-import { carriesClients, isConnected } from '../../model/networks';
+import { carriesClients, isConnected, networkOfAddress } from '../../model/networks';
 import { reaches } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { storagesOf } from '../../model/replicas';
@@ -75,12 +75,21 @@ function hasNoNetwork(host: Engine, location: MemberLocation): boolean {
     : !hasAnyNetwork(host, location, location.networks);
 }
 
+/** Checks whether a network on which the guest cluster has an address works at a location, if its host has any of them. */
+function hasNetworkOfAddress(host: Engine, { groups }: GuestCluster, location: MemberLocation): boolean {
+  const networks = groups
+    .flatMap(({ resources }) => resources.flatMap((resource) => networkOfAddress(host.cluster, resource) ?? []))
+    .filter((network) => isConnected(location.host.node, network));
+  return networks.length === 0 || hasAnyNetwork(host, location, networks);
+}
+
 /**
  * Checks whether members can reach clients and file shares: over a network for clients, or any if they have none of
- * these.
+ * these. Without virtual switches, the addresses of their roles say which networks these are.
  */
-function reachClients(host: Engine, location: MemberLocation): boolean {
-  if (location.networks.length === 0) return reachesOutside(host, location.host);
+function reachClients(host: Engine, guest: GuestCluster, location: MemberLocation): boolean {
+  if (location.networks.length === 0)
+    return reachesOutside(host, location.host) && hasNetworkOfAddress(host, guest, location);
   const ofClients = location.networks.filter(carriesClients);
   return hasAnyNetwork(host, location, ofClients.length > 0 ? ofClients : location.networks);
 }
@@ -184,7 +193,7 @@ export function followHostNetworks(host: Engine, guest: GuestRun): void {
     .filter(({ left, right }) => left.size > 0 && right.size > 0);
   const byNetworks = separatedByNetworks(host, locations);
   const splits = [...parted, ...byNetworks];
-  const clientless = membersAt(locations, (location) => !reachClients(host, location));
+  const clientless = membersAt(locations, (location) => !reachClients(host, guest.guest, location));
   if (isSameSet(clientless, faults.withoutClients) && areSamePartitions(splits, faults.partitions)) return;
   const wereParted = faults.partitions.length > 0;
   const back = guest.members.filter(

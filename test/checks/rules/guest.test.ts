@@ -225,9 +225,9 @@ const withoutWitness: readonly Row[] = [
   })),
   {
     code: missing,
-    what: 'a guest cluster has the dynamic quorum setting of its host cluster',
+    what: 'a guest cluster does not take dynamic_quorum from its host cluster',
     text: members(2, 2, '2022', found, ['dynamic_quorum = false']),
-    says: ['S has 2 nodes and no witness: it stops if the host of one node fails.'],
+    says: ['S has 2 nodes and no witness: it stops if the host of the node with the vote fails.'],
   },
   {
     code: missing,

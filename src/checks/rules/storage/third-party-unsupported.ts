@@ -3,8 +3,9 @@
 import { blockHeaderOf } from '../../../language/declaration';
 import type { Version } from '../../../language/schema/version';
 import { isDiskResource, type DiskResource } from '../../../model/elements';
-import { groupsIn } from '../../queries/elements';
-import { releaseName } from '../../queries/releases';
+import { guestOf } from '../../../model/guest-clusters';
+import { allGroupsIn } from '../../queries/elements';
+import { guestRelease, releaseName } from '../../queries/releases';
 import { isUnreadable, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -14,9 +15,15 @@ export const thirdPartyUnsupported: DeclarationRule = {
   severity: 'error',
   about: ['storage_class'],
   check: (declaration, { cluster }) =>
-    groupsIn(declaration).flatMap((group) =>
-      group.resources.filter(isDiskResource).flatMap((resource) => unsupported(cluster.version, resource)),
-    ),
+    allGroupsIn(declaration).flatMap((group) => {
+      const disks = group.resources.filter(isDiskResource);
+      const guest = guestOf(cluster, group);
+      if (!guest) return disks.flatMap((resource) => unsupported(cluster.version, resource));
+      // Only a warning: the release of a guest cluster is often left out.
+      return disks
+        .flatMap((resource) => unsupported(guestRelease(cluster, guest.block), resource))
+        .map((found): Found => ({ ...found, severity: 'warning' }));
+    }),
 };
 
 function unsupported(version: Version, resource: DiskResource): readonly Found[] {

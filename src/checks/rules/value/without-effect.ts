@@ -106,6 +106,11 @@ const ofRole: readonly Condition<Group>[] = [
     applies: (role) => machinesOf(role).length === 0,
     reason: 'the role has no virtual machine',
   },
+  {
+    attributes: ['preferred_site'],
+    applies: ({ guestCluster }) => guestCluster !== undefined,
+    reason: 'a guest cluster does not know the sites of its hosts',
+  },
 ];
 
 /** A virtual machine also takes its time to start and stop without a cluster. */

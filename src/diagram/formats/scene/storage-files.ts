@@ -2,7 +2,7 @@
 
 import type { Cluster } from '../../../model/cluster';
 import type { VirtualMachine } from '../../../model/elements';
-import { resolvePath, sharedVolumePath } from '../../../model/paths';
+import { declaredVolumeOf, resolvePath, sharedVolumePath } from '../../../model/paths';
 import { machineFilesOf, inTreeOrder, pathRootOf, type StoredFile, type OffDiskPath } from '../../files';
 import { ids, machineId, volumeId } from '../../ids';
 import { joinDetails, formatBytes } from '../../labels';
@@ -63,8 +63,12 @@ export function mapFiles(input: SceneInput): FileMap {
       return { file, volume: volumeId(found.disk, found.volume), home: diskContainerId(found.disk, input) };
     }
     const volume = looseVolume(cluster, stateView.hostOf(machine), found);
+    const home = volume.parent ?? unownedContainers.noOwner;
+    // No node owns a share, so a virtual machine on it is drawn on its own node.
+    const share = declaredVolumeOf(found);
+    if (share) return { file, volume: volumeId(share.disk, share.volume), home };
     if (!loose.has(volume.id)) loose.set(volume.id, volume);
-    return { file, volume: volume.id, home: volume.parent ?? unownedContainers.noOwner };
+    return { file, volume: volume.id, home };
   };
 
   const addRow = ({ file, volume }: Placed): string => {
