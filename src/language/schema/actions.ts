@@ -43,8 +43,8 @@ const forms = [
   { id: 'pause node', pattern: 'pause node NODE', doc: 'The node accepts no more roles.' },
   {
     id: 'resume node',
-    pattern: 'resume node NODE ?failback|no_failback',
-    doc: 'The node accepts roles again. With `failback`, the roles that its drain has moved away return at once. With `no_failback`, not even those with auto_failback return.',
+    pattern: 'resume node NODE ?failback ?no_failback',
+    doc: 'The node accepts roles again. With `failback`, the roles that its drain has moved away return at once. With `no_failback`, no role returns, not even with auto_failback.',
     optionsSince: { failback: '2012', no_failback: '2012' },
   },
   {
