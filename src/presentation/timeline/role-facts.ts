@@ -1,13 +1,12 @@
 /** Reduces the facts about each role in a phase to where it ends, why it went there, and what has failed on the way. */
 
+import { movesStoppedByPriority } from '../../analysis/downtime/settings';
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, type Group } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
 import { historyOf } from '../../run/history';
 import { isPlanned, triggerOf } from '../../run/placements';
 import { causesOf, eventOf, formOf, subjectOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
-import { liveFromPriority } from '../../simulation/rules';
-import { structureOf } from '../../simulation/structure/structure';
 import { groupBy } from '../../util/arrays';
 import { factKindOf, reliesOn } from './event-facts';
 import type { Fact, MoveReason } from './fact';
@@ -50,12 +49,9 @@ function completeMove(run: Run, role: Group, fact: Fact, isNew: boolean): Fact {
   };
 }
 
-/** Whether a role is saved for a drain, or for its return from one, and its priority rules out a live migration. */
-function isMovedByPriority(cluster: Cluster, { events }: Run, role: Group, save: TraceEvent): boolean {
-  if ((structureOf(cluster).groups.get(role.key)?.priority ?? Infinity) >= liveFromPriority) return false;
-  const decision = causesOf(events, save).find(({ kind }) => kind === 'placement');
-  const order = eventOf(events, decision?.cause ?? 0);
-  return order !== undefined && (order.code === 'draining' || formOf(order) === 'resume node');
+function isSavedForPriority(cluster: Cluster, run: Run, role: Group, save: TraceEvent): boolean {
+  const decision = causesOf(run.events, save).find(({ kind }) => kind === 'placement');
+  return movesStoppedByPriority(cluster, run, role).some(({ id }) => id === decision?.id);
 }
 
 /** Whether a decision leaves a role on its node, where it then starts. */
@@ -105,7 +101,7 @@ function reducerOf(cluster: Cluster, run: Run, role: Group, facts: readonly Fact
       }
       case 'saved':
         if (isPreempted) return [];
-        return isMovedByPriority(cluster, run, role, event) ? { ...fact, reason: 'low_priority' } : fact;
+        return isSavedForPriority(cluster, run, role, event) ? { ...fact, reason: 'low_priority' } : fact;
       case 'down':
       case 'partlyDown':
         if (isPreempted) return [];
