@@ -60,18 +60,18 @@ describe('the work', () => {
     expect(lines).toMatchInlineSnapshot(`
       [
         "simulate | 1 starts | 2 runs | 135 events",
-        "check | 1 starts | 2 runs | 93 events",
+        "check | 1 starts | 2 runs | 95 events",
         "verify | 8 starts | 16 runs | 814 events",
-        "targets | 9 starts | 42 runs | 13119 events",
-        "availability | 8 starts | 51 runs | 8292 events",
+        "targets | 9 starts | 42 runs | 13127 events",
+        "availability | 8 starts | 51 runs | 8300 events",
         "maintenance | 4 starts | 20 runs | 5492 events",
         "capacity | 16 starts | 32 runs | 1833 events",
-        "report | 22 starts | 70 runs | 7657 events",
-        "capacity in two sites | 14 starts | 114 runs | 12841 events",
-        "report in two sites | 27 starts | 203 runs | 25587 events",
+        "report | 22 starts | 70 runs | 7659 events",
+        "capacity in two sites | 14 starts | 114 runs | 12897 events",
+        "report in two sites | 27 starts | 203 runs | 25645 events",
         "diagram | 1 starts | 1 runs | 0 events",
-        "If it fails | 8 starts | 56 runs | 5045 events",
-        "page Failures | 8 starts | 62 runs | 6621 events",
+        "If it fails | 8 starts | 56 runs | 5053 events",
+        "page Failures | 8 starts | 62 runs | 6633 events",
       ]
     `);
   });
