@@ -84,7 +84,8 @@ it.each(changes.map((change) => [change[0], change[1], change] as const))('%s = 
 describe('a guest cluster', () => {
   function eventsOf(values: Values): readonly string[] {
     const cluster = clusterOf(designText({ storage: 'iscsi', isGuest: true }, values));
-    const { events } = runOf(cluster, ['0s stop virtual_machine A', '10m stop virtual_machine B']);
+    const actions = ['0s crash virtual_machine A', '10m stop virtual_machine A', '20m stop virtual_machine B'];
+    const { events } = runOf(cluster, actions);
     return events.filter(({ subject }) => subject.cluster).map(({ time_ms, text }) => `${time_ms} ${text}`);
   }
 
