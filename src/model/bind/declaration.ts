@@ -39,7 +39,7 @@ import { bindElement, blocksIn, type Binding } from './element';
 import { bindGroup, bindVirtualMachine } from './group';
 import { bindDiskReplica, bindNode, checkDefaultAdapters } from './infrastructure';
 import type { Defaults } from './read-values';
-import { createReporter, singleNamespaces, type ReferenceUse } from './report';
+import { silentReporter, createReporter, singleNamespaces, type ReferenceUse } from './report';
 import { checkStructure } from './structure';
 import { wordsIn, type WrittenWords } from './written-words';
 
@@ -222,7 +222,15 @@ function bindVolume(block: Block, disk: string, binding: Binding): Volume {
   return { kind, name, key, values, block, declaration, path, disk };
 }
 
-function bindGuestCluster(block: Block, binding: Binding): GuestCluster {
+/** The defaults in a guest cluster are those of its own release. */
+function withGuestRelease(block: Block, binding: Binding): Binding {
+  const silent = { ...binding, reporter: silentReporter(binding.reporter.declaration), uses: [] };
+  const { version } = bindElement('guest_cluster', block, silent).values;
+  return version ? { ...binding, defaults: { ...binding.defaults, version } } : binding;
+}
+
+function bindGuestCluster(block: Block, ofHosts: Binding): GuestCluster {
+  const binding = withGuestRelease(block, ofHosts);
   const { kind, name, key, values, declaration } = bindElement('guest_cluster', block, binding);
   const [quorumBlock] = blocksIn(block, 'quorum');
   const uses: ReferenceUse[] = [];

@@ -92,6 +92,13 @@ describe('a guest cluster', () => {
   const ownRelease = { 'guest_cluster.version': '"2025"' };
   const ofHosts = changes.filter(([word, value]) => partsOf(word).kind === 'cluster' && !/\b[ABC]\b/.test(value));
 
+  it('has the defaults of its own release', () => {
+    const text = designText({ storage: 'iscsi', isGuest: true }, { 'guest_cluster.version': '"2019"' });
+    const { resources } = clusterOf(text);
+    const minutes = ['service', 'a'].map((key) => (resources.get(key)?.values.retry_period_on_failure ?? 0) / 60_000);
+    expect(minutes).toEqual([60, 10]);
+  });
+
   it.each(ofHosts.map(([word, value]) => [word, value]))('takes nothing from %s = %s', (word, value) => {
     expect(eventsOf({ ...ownRelease, [word]: value })).toEqual(eventsOf(ownRelease));
   });
