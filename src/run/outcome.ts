@@ -457,11 +457,5 @@ export function checkExpectations(
   const note = judgement?.passed
     ? (describeUnreported(run, expectation) ?? describeUncounted(run, expectation, input))
     : undefined;
-  return {
-    text,
-    place,
-    ...(judgement ?? unknown),
-
-    ...(note !== undefined && { note }),
-  };
+  return { text, place, ...(judgement ?? unknown), ...(note !== undefined && { note }) };
 }

@@ -10,6 +10,11 @@ function isFromStart({ after }: Time): boolean {
   return after !== 'after' && after !== 'within';
 }
 
+/** An expectation sees the actions at its end, so a repair at that time could make it true. */
+function nextWholeMinute(ms: number): number {
+  return (Math.floor(ms / durationUnits.m) + 1) * durationUnits.m;
+}
+
 export interface ActionTime {
   readonly ms: number;
   readonly text: string;
@@ -20,7 +25,7 @@ export interface ActionTime {
 /** What the lines above a line have done. An action without a time depends on it. */
 export class EarlierLines {
   last_ms: number | undefined;
-  /** When the expectations with a time since the last action end; undefined if there are none. */
+  /** When the expectations with a time since the last action or wait end; undefined if there are none. */
   private expected_ms: number | undefined;
   /** Whether there is an expectation without a time since the last action. */
   private hasOpenExpectation = false;
@@ -40,8 +45,10 @@ export class EarlierLines {
     const [time] = line.times;
     if (time && (isFromStart(time) || this.now_ms === 0)) return { ...time, isGuess: false };
     if (time) return known(this.now_ms + time.ms);
-    if (this.last_ms === undefined || this.waited_ms !== undefined) return known(this.now_ms);
-    if (this.expected_ms !== undefined) return known(this.expected_ms);
+    if (this.last_ms === undefined) return known(this.now_ms);
+    if (this.expected_ms !== undefined && this.expected_ms >= this.now_ms)
+      return known(nextWholeMinute(this.expected_ms));
+    if (this.waited_ms !== undefined) return known(this.now_ms);
     const needsPause = this.hasOpenExpectation || this.actionOn(line)?.time_ms === this.last_ms;
     return needsPause ? { ...known(this.last_ms + usualPause_ms), isGuess: true } : known(this.last_ms);
   }
@@ -53,6 +60,7 @@ export class EarlierLines {
 
   addWait(ms: number): void {
     this.waited_ms = (this.waited_ms ?? 0) + ms;
+    this.expected_ms = undefined;
   }
 
   addAction(line: LooseLine, verb: string, { ms, isGuess }: ActionTime): void {
@@ -65,7 +73,9 @@ export class EarlierLines {
     this.hasOpenExpectation = false;
   }
 
-  addExpectation({ times: [time] }: LooseLine): void {
+  addExpectation({ keywords, times: [time] }: LooseLine): void {
+    // The limit of an outage says less about the time of the next action than a wait.
+    if (keywords.includes('outage') && this.waited_ms !== undefined) return;
     if (!time) {
       this.hasOpenExpectation = true;
       return;

@@ -23,6 +23,10 @@ it.each([
   ['fail HV2; wait 2m; expect SQL running; repair HV2', 'at 0s fail node HV2; expect SQL serving at 119s; at 2m repair node HV2'],
   ['fail HV2; expect SQL online; wait 2m; repair HV2', 'at 0s fail node HV2; expect SQL online at 119s; at 2m repair node HV2'],
   ['fail HV2; expect SQL online; after 2m repair HV2', 'at 0s fail node HV2; expect SQL online at 119s; at 2m repair node HV2'],
+  ['fail HV2; expect SQL back within 5m; repair HV2', 'at 0s fail node HV2; expect SQL serving within 5m; at 6m repair node HV2'],
+  ['fail HV2; wait 1m; expect SQL back at 5m; repair HV2', 'at 0s fail node HV2; expect SQL serving at 5m; at 6m repair node HV2'],
+  ['fail HV2; expect SQL back within 5m; wait 1m; repair HV2', 'at 0s fail node HV2; expect SQL serving within 5m; at 1m repair node HV2'],
+  ['fail HV2; wait 2m; expect outage of SQL below 5m; repair HV2', 'at 0s fail node HV2; expect outage of SQL below 5m; at 2m repair node HV2'],
   ['fail HV2; wait 2m; expect no outage of SQL', 'at 0s fail node HV2; expect no outage of SQL'],
 ])('%j becomes %j', (typed, meant) => {
   expectMeant(inScenario(typed), inScenario(meant));

@@ -45,7 +45,7 @@ describe('lines of a scenario', () => {
       ['shutdown HV2 / at 1h restore HV2', 'at 0s shutdown node HV2 / at 1h start node HV2'],
       [
         'fail HV2 / expect SQL up in 20 min / restore HV2',
-        'at 0s fail node HV2 / expect SQL serving within 20m / at 20m repair node HV2',
+        'at 0s fail node HV2 / expect SQL serving within 20m / at 21m repair node HV2',
       ],
       ['expect SQL up in 5 min', 'expect SQL serving within 5m'],
       ['expect SQL up within 5m', 'expect SQL serving within 5m'],
