@@ -12,7 +12,7 @@ function Find-Unclustered([string] $Name) {
 }
 
 # Returns for each guest whether the maintenance of a node interrupts it: 'leaves', 'stays', or 'off' if it does not run anyway.
-function Get-Place([string] $Node, [hashtable] $Answers) {
+function Get-Place([string] $Node, [hashtable] $Answers, [string[]] $Stopped) {
     $places = @{}
     $groups = @(Get-ClusterGroup)
     foreach ($machine in $guestMachines) {
@@ -25,6 +25,7 @@ function Get-Place([string] $Node, [hashtable] $Answers) {
             else { $places[$name] = @{ here = 'leaves'; elsewhere = 'stays'; off = 'off' }[$Answers[$name]] }
         }
         elseif ('Offline', 'Failed' -contains $group.State) { $places[$name] = 'off' }
+        elseif ($Stopped -contains $group.Name) { $places[$name] = 'leaves' }
         elseif ("$($group.OwnerNode)" -ne $Node) { $places[$name] = 'stays' }
         elseif ($machine.MovesLive -and $group.Priority -ge ${liveFromPriority}) { $places[$name] = 'stays' }
         else { $places[$name] = 'leaves' }
@@ -64,11 +65,12 @@ function Test-NlbSpare([string] $Member, [hashtable] $Places) {
 
 # Has the work taken off the guests that the maintenance of a node interrupts, and returns these guests.
 # It looks again afterwards, because guests can move meanwhile. $Targets has the members to which the plan moves roles.
-function Wait-Guest([string] $Node, [hashtable] $Targets, [hashtable] $Planned) {
+# $Stopped has the roles that the checklist stops, on whichever node, to free memory.
+function Wait-Guest([string] $Node, [hashtable] $Targets, [hashtable] $Planned, [string[]] $Stopped = @()) {
     $answers = @{}
     $prepared = @()
     while ($true) {
-        $places = Get-Place $Node $answers
+        $places = Get-Place $Node $answers $Stopped
         $leaving = @(Select-Place @($guestMachines | ForEach-Object { $_.Name }) $places 'leaves' | Where-Object { $prepared -notcontains $_ })
         if (-not $leaving) { return $prepared }
         $shortages = @(Get-Shortage $places $Planned)

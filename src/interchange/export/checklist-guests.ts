@@ -165,7 +165,8 @@ export function guestCommandsAtStart(cluster: Cluster): readonly string[] {
 export function guestCommandsBeforeDrain(cluster: Cluster, step: MaintenanceStep): readonly string[] {
   if (guestsOf(cluster).length === 0) return [];
   const planned = [plannedTargets(step), plannedShortages(cluster, step)].map(hashtable);
-  return [`$interrupted = @(Wait-Guest ${literal(step.host)} ${planned.join(' ')})`];
+  const stopped = step.stoppedFirst.length > 0 ? [literals(namesOf(step.stoppedFirst))] : [];
+  return [`$interrupted = @(Wait-Guest ${[literal(step.host), ...planned, ...stopped].join(' ')})`];
 }
 
 export function guestCommandsAfterReturn(
