@@ -249,6 +249,12 @@ const rows: readonly Row[] = [
     text: design('2008', 'quorum { model = node_and_file_share_majority  witness = «W» }', 2, witness),
     says: ['requires a file share'],
   },
+  {
+    code: wrong,
+    what: 'a word that names no disk if the model requires a file share',
+    text: design('2008', 'quorum { model = node_and_file_share_majority  witness = «true» }', 2),
+    says: ['requires a file share as its witness, in quotation marks.'],
+  },
 
   {
     code: only,

@@ -61,8 +61,14 @@ function faultOf(design: Checked, scope: QuorumScope): Fault | undefined {
   const isAccount = kind === 'account' && written === 'share' && !isSharePath(witness.text);
   const isKind = kind === 'disk' ? !isSharePath(witness.text) : written === kind || isAccount;
   if (!isKind) {
-    const what = `${witness.text} is ${nouns[written]}`;
-    const message = `${model} requires ${nouns[kind]} as its witness, but ${what}.`;
+    const required = `${model} requires ${nouns[kind]} as its witness`;
+    if (!witness.quoted && !disk)
+      return {
+        message: `${required}, in quotation marks.`,
+        related: [],
+        fixes: kind === 'share' ? [useShare(scope)] : [],
+      };
+    const message = `${required}, but ${witness.text} is ${nouns[written]}.`;
     return { message, related: [], fixes: useWritten(design, scope) };
   }
   // Other rules report a disk that is not declared.
