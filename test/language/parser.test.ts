@@ -308,6 +308,7 @@ describe('parser: scenario statements', () => {
     ['at 0s fail ‹link› A to B', /For a link, write 'disconnect site A from site B'/],
     ['at 0s fail node‹›', /Expected the name of a node/],
     ['at 0s fail node A ‹B›', /Unexpected 'B'/],
+    ['at 0s resume node A failback ‹no_failback›', /Unexpected 'no_failback'/],
     ['at 0s fail network Cluster ‹Network› 1', /Put a name with spaces in quotation marks/],
     ['at 0s move group G to‹›', /Expected the name of a node/],
     ['expect VM2 ‹happy›', /Expected a state/],

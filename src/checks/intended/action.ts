@@ -61,6 +61,10 @@ function fitsSlots(wording: readonly string[], { names, keywords }: LooseLine): 
   return slots.length === names.length && !slots.includes('NODES') && names.every(fits);
 }
 
+function isAction(text: string): boolean {
+  return parseAction(text).problems.length === 0;
+}
+
 function withNames(wording: readonly string[], names: readonly Name[]): string {
   const left = [...names];
   return wording.map((word) => (isSlot(word) ? left.shift()?.written : word)).join(' ');
@@ -84,7 +88,10 @@ export function intendedActions(line: LooseLine, earlierVerb: string | undefined
   const specific = fitting.filter((wording) => !wording.includes('RESOURCE'));
   const candidates = specific.length > 0 ? specific : fitting;
   const [best] = candidates.find(([first]) => first === reverseVerbs[earlierVerb ?? '']) ?? candidates[0] ?? [];
-  const found = candidates.filter(([first]) => first === best).map((wording) => withNames(wording, names));
+  const found = candidates
+    .filter(([first]) => first === best)
+    .map((wording) => withNames(wording, names))
+    .filter(isAction);
   if (found.length > 0) return names.some(({ kinds }) => kinds.length === 0) ? found.slice(0, 1) : found;
-  return parseAction(withoutTimes).problems.length === 0 ? [withoutTimes] : [];
+  return isAction(withoutTimes) ? [withoutTimes] : [];
 }

@@ -66,7 +66,7 @@ function attempt(line: ParsedLine, form: string, pattern: readonly string[]): At
       if (choice === undefined && !optional) {
         return { phrase: undefined, reached: at, expected: `'${literal.replace('|', "' or '")}'` };
       }
-      if (choice === undefined) continue;
+      if (choice === undefined || options.some((option) => choice === `no_${option}`)) continue;
       if (optional) options.push(choice);
       at += 1;
     }

@@ -188,8 +188,8 @@ export function resumeNode(engine: Engine, node: NodeRun, failback: ResumeFailba
   node.paused = false;
   if (failback === 'immediate')
     for (const group of node.drainedGroups) engine.returningGroups.set(group, { node, cause });
+  node.joinsWithoutFailback = failback === 'none' && !isUp(node);
   if (!isUp(node)) {
-    node.joinsWithoutFailback = failback === 'none';
     const text = `${node.subject.name} accepts roles again when it rejoins the cluster`;
     record(engine, { kind: 'node', code: 'postponed', subject: node.subject, node: node.subject.name, cause, text });
     setMaintenanceMode(engine, node, false, cause);

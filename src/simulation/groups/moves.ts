@@ -197,7 +197,7 @@ export function mayMove(engine: Engine, group: GroupRun, order: MoveOrder): bool
 }
 
 function reasonOf({ isOfDrain, target }: MoveOrder): MoveReason {
-  if (isOfDrain) return 'drain';
+  if (isOfDrain) return target ? 'return' : 'drain';
   return target ? 'order' : 'placement';
 }
 

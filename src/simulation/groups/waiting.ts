@@ -310,9 +310,8 @@ export function placeWaitingGroups(engine: Engine, cause?: number, stuck = noStu
 
 /** Checks whether the group waits until others have left the node that the cluster has selected. */
 function waitsForOthers({ move }: GroupRun): boolean {
-  return (
-    move !== undefined && move.reason !== 'order' && move.preempts.some(({ resources }) => resources.some(isActive))
-  );
+  if (!move || move.reason === 'order' || move.reason === 'return') return false;
+  return move.preempts.some(({ resources }) => resources.some(isActive));
 }
 
 /** Checks whether the group could start on the node at once. */

@@ -251,7 +251,8 @@ export function startOnline(engine: Engine, resource: ResourceRun, reason?: numb
 function offlineActionOf({ part, state, machine, group }: ResourceRun): OfflineAction | undefined {
   if (!part.machine) return undefined;
   if (state === 'online_pending' || machine?.paused) return 'turn_off';
-  if (group.move?.reason === 'drain' && !hasDevices(part.machine)) return 'save';
+  const isOfDrain = group.move?.reason === 'drain' || group.move?.reason === 'return';
+  if (isOfDrain && !hasDevices(part.machine)) return 'save';
   return effectiveOfflineAction(part.machine);
 }
 

@@ -249,10 +249,10 @@ export interface Reservation {
 }
 
 /**
- * Why a group moves: after a resource failure, to a node that was named in an order, in a drain or its failback, or because the
+ * Why a group moves: after a resource failure, to a node that was named in an order, in a drain, back from one, or because the
  * cluster selected the node for another reason.
  */
-export type MoveReason = 'failure' | 'order' | 'drain' | 'placement';
+export type MoveReason = 'failure' | 'order' | 'drain' | 'return' | 'placement';
 
 /** A move that is not live: first everything goes offline, then the target takes over. */
 export interface Move {
