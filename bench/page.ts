@@ -102,13 +102,12 @@ export function pageOf({ nodes, machines, machine }: Setting, figures: readonly 
     '## 60 and 600 virtual machines',
     'Each time is the processor time of a whole command with its default options: the median of three runs for 60 virtual machines, and one run for 600. `export --to html` writes the report, which includes availability, capacity and maintenance. The headline of `capacity` is the first text that a terminal gets, with its open questions.',
     commandTable(usualDesigns.map(designLabel), measuredCommands),
-    '`capacity --no-alternatives` is faster, because it skips the other sizes of nodes.',
     'To find [open questions](open-questions.md), an answer is calculated again with cautious values. These plain designs have 300 virtual machines with dynamic memory, and state none of the guessed values. The figure in parentheses compares the time with that of a design that states them all.',
     table(
       ['design', ...questionCommands.map((command) => `\`${command}\``)],
       Object.keys(questionDesigns).map((label) => questionRow(label, figures)),
     ),
-    'A red verdict of `verify` is followed by its [remedies](remedies.md). The progress line names a remedy before its side effects are checked. These times count from the start of the command, and are the median of three runs on the design with a SAN.',
+    'A red verdict of `verify` is followed by its [remedies](remedies.md). These times count from the start of the command, and are the median of three runs on the design with a SAN.',
     table(
       ['design', ...remedyColumns],
       remedyDesigns.map(({ label }) => commandRow(label, remedyColumns, figures)),
@@ -131,7 +130,6 @@ export function pageOf({ nodes, machines, machine }: Setting, figures: readonly 
     '`npm run bench -- --page docs/speed.md` measures again and updates this page. `--only` selects parts, which `scripts/bench.mjs` lists.',
     'The designs with 60 and 600 virtual machines come from `bench/realistic-design.ts`. They have cabling, domain controllers, applications, a start order, guest clusters, dynamic memory, replicas, backups and failure rates. The virtual machines take about 75 % of the memory that is left after the loss of a node, or of a site. In two sites, every volume has a replica in the other site.',
     'The plain designs come from `bench/generate.ts`. They have virtual machines of 1 to 32 GB on Cluster Shared Volumes, and `targets` also gets a tier and a backup.',
-    'The command keeps its compiled code in a [cache](command-line.md#cache), and starts faster the second time.',
     'A cluster with a pool, replicated disks or little free memory takes longer, because fewer combinations of faults can be [proved harmless](../ARCHITECTURE.md#verdicts) without a run.',
   ].join('\n\n');
 }
