@@ -34,6 +34,12 @@ const guests = `${machines}
 storage Other { kind = iscsi  path_timeout = 300s }
 disk Data { storage = Other  volume "S:" }
 guest_cluster G { members = [V, W]  group SQL { owner = V  physical_disk Data } }`;
+const twoStorages = `${machines}
+storage Other { kind = iscsi }
+disk CSV2 { storage = Other  shared_volume = true  volume "C:\\ClusterStorage\\Volume2" }
+group X { owner = A  virtual_machine X {
+  memory = 4GB  vhd "C:\\ClusterStorage\\Volume1\\X.vhdx"  vhd "C:\\ClusterStorage\\Volume2\\X.vhdx" } }`;
+const behindShare = `${machine('V', 'A')}\n${machine('W', 'B', '\\\\V\\VMs')}`;
 
 function outagesIn({ outages, unlistedOutages }: Run): string {
   return [...outages, ...unlistedOutages]
@@ -68,6 +74,19 @@ describe('held I/O', () => {
       away(70),
       'SQL 0-70',
     ],
+    [
+      'short waits for two storages add up',
+      design('kind = iscsi', twoStorages),
+      '0s fail storage SAN; 50s fail storage Other; 55s repair storage SAN; 105s repair storage Other',
+      'X 0-105',
+    ],
+    [
+      'so do those for a path and its storage',
+      design('kind = iscsi  networks = [iSCSI]', machines),
+      `${onePath(55)}; 50s fail storage SAN; 105s repair storage SAN`,
+      'V 0-105',
+    ],
+    ['on the share of a waiting virtual machine', design(patient, behindShare), away(90), 'V 0-90, W 0-90'],
     ['a pool holds nothing', design('kind = storage_spaces_direct', machines), away(5), 'V 0-5, W 0-5'],
   ])('%s', (_, text, actions, expected) => {
     expect(outagesIn(runOf(clusterOf(text), actions.split('; ')))).toBe(expected);

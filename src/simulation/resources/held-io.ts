@@ -1,4 +1,5 @@
 /** Which services wait while I/O to a storage is held. They stay online, so no state shows that; their stalls do. */
+import type { Storage } from '../../model/elements';
 import { isShareHost, providersOf, wholeStoragesOf } from '../../model/needs/storage';
 import { shouldRun } from '../../model/owners';
 import { toleratedIoWait_ms, type Stall } from '../../run/outages';
@@ -15,19 +16,37 @@ interface WaitingService {
   readonly disk: DiskPart;
 }
 
-function holdsIo(host: Engine, { node }: NodeRun, storage: string): boolean {
-  const path = pathKey(node.key, storage);
-  return host.infrastructure.heldPaths.has(path) && !host.faults.paths.has(path);
+/** I/O that is held since the event `began`. `key` is that of a path, or of a storage that has failed. */
+interface Hold {
+  readonly key: string;
+  readonly storage: Storage;
+  readonly began: number;
 }
 
-/** The services that run now and wait for some storages, given by their keys. */
+function currentHolds(host: Engine): readonly Hold[] {
+  const { cluster, faults, infrastructure, nodeList } = host;
+  const holds: Hold[] = [];
+  for (const storage of cluster.storages.all) {
+    const failure = faults.storageHolds.get(storage.key);
+    if (failure && isStorageSilent(host, storage.key)) holds.push({ key: storage.key, storage, began: failure.began });
+    if (infrastructure.heldPaths.size === 0) continue;
+    for (const { node } of nodeList) {
+      const key = pathKey(node.key, storage.key);
+      const began = infrastructure.heldPaths.get(key);
+      if (began !== undefined && !faults.paths.has(key)) holds.push({ key, storage, began });
+    }
+  }
+  return holds;
+}
+
+/** The services that run now and wait for some holds, given by their keys. */
 class WaitingServices {
   /** By `subjectKey`. */
   readonly all = new Map<string, WaitingService>();
 
   constructor(
     readonly host: Engine,
-    readonly storages: readonly string[],
+    readonly holds: ReadonlySet<string>,
   ) {
     // What has its files on the share of a waiting service waits too.
     const hasShares = host.structure.infrastructure.shareHosts.length > 0;
@@ -55,11 +74,12 @@ class WaitingServices {
     const disk = host.structure.disks.ofProvider(provider);
     const source = host.infrastructure.replicatedDisks.get(disk.key)?.source.key;
     const storage = disk.replica && disk.replica.key === source ? disk.replica : disk.storage;
-    if (!storage || !this.storages.includes(storage.key)) return false;
-    if (isStorageSilent(host, storage.key) || holdsIo(host, node, storage.key)) return true;
+    if (!storage) return false;
+    const holdsIo = (one: NodeRun): boolean => this.holds.has(pathKey(one.node.key, storage.key));
+    if (this.holds.has(storage.key) || holdsIo(node)) return true;
     if (!disk.isCsv || hasPathTo(host, node, storage)) return false;
     const forwarders = host.nodeList.filter((other) => isUp(other) && hasPathTo(host, other, storage));
-    return forwarders.length > 0 && forwarders.every((other) => holdsIo(host, other, storage.key));
+    return forwarders.length > 0 && forwarders.every(holdsIo);
   }
 
   /** `node` is the host on which the resource runs. */
@@ -121,7 +141,7 @@ class WaitingServices {
 
 /** Returns the stall of the services that have waited for a storage from a time until now. */
 export function stallOfStorage(host: Engine, storage: string, from_ms: number): Stall {
-  const { all } = new WaitingServices(host, [storage]);
+  const { all } = new WaitingServices(host, new Set([storage]));
   return { subjects: Array.from(all.values(), ({ subject }) => subject), from_ms, to_ms: host.now };
 }
 
@@ -131,21 +151,36 @@ function decidingEvent({ recorder: { log }, now }: Engine): number {
   return event !== null && log.timeOf(event) === now ? event : log.length;
 }
 
-/** Returns the keys of the storages for which I/O is held now, and can be held for long enough to be an outage. */
-function storagesWithLongHolds(host: Engine): readonly string[] {
-  return host.cluster.storages.all
-    .filter(({ values }) => (values.path_timeout ?? 0) > toleratedIoWait_ms)
-    .map(({ key }) => key)
-    .filter((key) => isStorageSilent(host, key) || host.nodeList.some((node) => holdsIo(host, node, key)));
+function servicesWaitingFor(host: Engine, holds: readonly Hold[]): ReadonlyMap<string, WaitingService> {
+  return new WaitingServices(host, new Set(holds.map(({ key }) => key))).all;
 }
 
-/** Begins and ends the stalls of services whose I/O is held. Called after each task. */
+function beginStalls(host: Engine, waiting: ReadonlyMap<string, WaitingService>, began: number, from_ms: number): void {
+  const { ioStalls, stalls } = host.infrastructure;
+  for (const [key, { subject, disk }] of waiting) {
+    if (ioStalls.has(key)) continue;
+    const io = { began, ended: null, reason: { why: 'disk', names: [describeDisk(disk)] } } as const;
+    const stall = { subjects: [subject], from_ms, to_ms: Infinity, io };
+    ioStalls.set(key, stall);
+    stalls.push(stall);
+  }
+}
+
+/** Begins and ends the stalls of services whose I/O can be held for long enough to be an outage. Called after each task. */
 export function reviewHeldIo(host: Engine): void {
-  const { heldPaths, ioStalls, stalls, lastIoTimeout_ms } = host.infrastructure;
+  const { heldPaths, ioStalls, lastIoTimeout_ms } = host.infrastructure;
   if (heldPaths.size + host.faults.storageHolds.size + ioStalls.size === 0) return;
-  const storages = storagesWithLongHolds(host);
-  if (storages.length + ioStalls.size === 0) return;
-  const waiting = new WaitingServices(host, storages).all;
+  const { log } = host.recorder;
+  const holds = currentHolds(host);
+  if (ioStalls.size === 0) {
+    const earlier = holds.filter(({ began }) => log.timeOf(began) < host.now);
+    const isLong = holds.some(({ storage }) => (storage.values.path_timeout ?? 0) > toleratedIoWait_ms);
+    // Short holds add up if one begins during another.
+    if (earlier[0] && earlier.length < holds.length)
+      beginStalls(host, servicesWaitingFor(host, earlier), earlier[0].began, log.timeOf(earlier[0].began));
+    else if (!isLong) return;
+  }
+  const waiting = servicesWaitingFor(host, holds);
   const event = decidingEvent(host);
   for (const [key, stall] of ioStalls) {
     if (waiting.has(key)) continue;
@@ -153,11 +188,5 @@ export function reviewHeldIo(host: Engine): void {
     stall.to_ms = host.now;
     stall.io = { ...stall.io, ended: event, ...(lastIoTimeout_ms === host.now && { reason: { why: 'held_io' } }) };
   }
-  for (const [key, { subject, disk }] of waiting) {
-    if (ioStalls.has(key)) continue;
-    const io = { began: event, ended: null, reason: { why: 'disk', names: [describeDisk(disk)] } } as const;
-    const stall = { subjects: [subject], from_ms: host.now, to_ms: Infinity, io };
-    ioStalls.set(key, stall);
-    stalls.push(stall);
-  }
+  beginStalls(host, waiting, event, host.now);
 }

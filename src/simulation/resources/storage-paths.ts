@@ -147,7 +147,7 @@ export function holdIoOfStorage(engine: Engine, storage: Storage, cause: number)
     const text = `I/O to ${storage.name} fails after ${duration} without an answer`;
     engine.consequences.storageChanged(engine, recordPaths(engine, storage, since, text, 'held-io'), true);
   });
-  faults.storageHolds.set(storage.key, { from_ms, timeout });
+  faults.storageHolds.set(storage.key, { began: since, from_ms, timeout });
   infrastructure.replicasChanged = since;
 }
 
