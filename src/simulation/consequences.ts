@@ -192,7 +192,7 @@ export const consequences: Consequences = {
     placeStrandedGroups(engine, cause);
     reviewMachineNetworks(engine, cause);
     // The last member of a guest cluster can keep quorum without any network.
-    if (engine.faults.withoutClients.size > 0) checkAddresses(engine, cause);
+    if (engine.faults.withoutClients.size + engine.faults.lostAddresses.size > 0) checkAddresses(engine, cause);
     engine.retryWaitingAfter = cause;
   },
 

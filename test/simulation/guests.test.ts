@@ -365,3 +365,31 @@ describe('a workload that fails in a virtual machine', () => {
     expect(textsOf(run).at(-1)).toBe('Shop is not running, so it cannot fail');
   });
 });
+
+describe('a guest cluster with addresses on two networks', () => {
+  const design = `cluster C { version = "2022"  quorum { witness = "\\\\FS\\Witness" } }
+network LAN { subnet = "10.0.0.0/24" }
+network DMZ { subnet = "10.0.9.0/24" }
+node H1 { memory = 64GB }
+node H2 { memory = 64GB }
+group A { owner = H1  virtual_machine A { memory = 4GB } }
+group B { owner = H2  virtual_machine B { memory = 4GB } }
+guest_cluster FC {
+  members = [A, B]
+  group App { owner = A  ip_address Outer { address = "10.0.9.6" } }
+  group Files { owner = A  ip_address Inner { address = "10.0.0.6" } }
+}`;
+
+  it.each([
+    ['0s fail network DMZ', ['failed', 'online on A']],
+    ['0s disconnect node H1 from network DMZ', ['online on B', 'online on A']],
+    ['0s fail network DMZ; 1m repair network DMZ', ['online on B', 'online on A']],
+  ])('%s', (actions, expected) => {
+    const cluster = clusterOf(design);
+    const { groups } = finalStateToJson(cluster, runOf(cluster, actions.split('; ')));
+    const ends = [groups['App'], groups['Files']].map((group) =>
+      group?.['state'] === 'online' ? `online on ${String(group['owner'])}` : group?.['state'],
+    );
+    expect(ends).toEqual(expected);
+  });
+});

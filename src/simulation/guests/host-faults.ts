@@ -1,6 +1,6 @@
 /** What guest clusters notice of their hosts: networks, partitions, paths to storage and the domain. */
 import type { Cluster } from '../../model/cluster';
-import type { Disk, GuestCluster, Network, Storage } from '../../model/elements';
+import type { Disk, GuestCluster, Network, Resource, Storage } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import {
   isShareHost,
@@ -27,6 +27,7 @@ import {
   hasNetworkFaults,
   hasNoClusterNetwork,
   canCommunicate,
+  linkKey,
   reachesOutside,
 } from '../questions/networks';
 import { hostOf, isUp, nodeOfShareHost, takesGroups } from '../questions/nodes';
@@ -81,6 +82,18 @@ function hasNetworkOfAddress(host: Engine, { groups }: GuestCluster, location: M
     .flatMap(({ resources }) => resources.flatMap((resource) => networkOfAddress(host.cluster, resource) ?? []))
     .filter((network) => isConnected(location.host.node, network));
   return networks.length === 0 || hasAnyNetwork(host, location, networks);
+}
+
+/** Returns the IP addresses of a guest cluster whose network has failed at a location. */
+function addressesLostAt(host: Engine, { groups }: GuestCluster, location: MemberLocation): readonly Resource[] {
+  const isUsed = (network: Network): boolean =>
+    location.networks.length === 0 ? isConnected(location.host.node, network) : location.networks.includes(network);
+  return groups
+    .flatMap(({ resources }) => resources)
+    .filter((resource) => {
+      const network = networkOfAddress(host.cluster, resource);
+      return network !== undefined && isUsed(network) && !hasNetwork(host, location.host, network);
+    });
 }
 
 /**
@@ -160,6 +173,7 @@ function describeNetworkChange(
   const clientless = new Set([...guest.engine.faults.withoutClients].filter((key) => !alone.has(key)));
   const cutOff = `${namesOf(guest, clientless)} cannot reach clients and file shares: the host has no working client network`;
   const all = [...describeDisconnected(guest, lost), ...partitioned, ...(clientless.size > 0 ? [cutOff] : [])];
+  if (guest.engine.faults.lostAddresses.size > 0) all.push('Some members have lost the network of an IP address');
   if (all.length > 0) return all.join('; ');
   return wereParted
     ? 'The hosts of all members can communicate again'
@@ -181,7 +195,8 @@ function separatedByNetworks(host: Engine, locations: readonly MemberLocation[])
  */
 export function followHostNetworks(host: Engine, guest: GuestRun): void {
   const { faults } = guest.engine;
-  if (!hasNetworkFaults(host) && faults.withoutClients.size + faults.partitions.length === 0) return;
+  const known = faults.withoutClients.size + faults.lostAddresses.size + faults.partitions.length;
+  if (!hasNetworkFaults(host) && known === 0) return;
   const locations = locationsOf(host, guest);
   const lost = locations.filter((location) => hasNoNetwork(host, location));
   const alone = membersAt(lost, () => true);
@@ -194,13 +209,23 @@ export function followHostNetworks(host: Engine, guest: GuestRun): void {
   const byNetworks = separatedByNetworks(host, locations);
   const splits = [...parted, ...byNetworks];
   const clientless = membersAt(locations, (location) => !reachClients(host, guest.guest, location));
-  if (isSameSet(clientless, faults.withoutClients) && areSamePartitions(splits, faults.partitions)) return;
+  const lostAddresses = new Set(
+    locations.flatMap((location) => {
+      const members = [...location.members].filter((member) => !clientless.has(member));
+      const addresses = addressesLostAt(host, guest.guest, location);
+      return members.flatMap((member) => addresses.map(({ key }) => linkKey(member, key)));
+    }),
+  );
+  const hasSameClients = isSameSet(clientless, faults.withoutClients) && isSameSet(lostAddresses, faults.lostAddresses);
+  if (hasSameClients && areSamePartitions(splits, faults.partitions)) return;
   const wereParted = faults.partitions.length > 0;
   const back = guest.members.filter(
     ({ node: { node } }) => faults.withoutClients.has(node.key) && !clientless.has(node.key),
   );
   faults.withoutClients.clear();
   for (const key of clientless) faults.withoutClients.add(key);
+  faults.lostAddresses.clear();
+  for (const key of lostAddresses) faults.lostAddresses.add(key);
   faults.partitions = splits;
   const haveNetworks = ({ left, right }: Partition): boolean => ![...left, ...right].some((key) => alone.has(key));
   const event = record(guest.engine, {

@@ -17,7 +17,14 @@ import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 import type { ResourcePart } from '../structure/groups';
 import { cannotAuthenticate, lacksDomain } from './domain';
 import { isActive, neededMb, usedMb } from './groups';
-import { clientLoss, hasNetworkFaults, inContact, networkOfUnplacedAddress, lostProtectedNetwork } from './networks';
+import {
+  clientLoss,
+  hasNetworkFaults,
+  inContact,
+  linkKey,
+  networkOfUnplacedAddress,
+  lostProtectedNetwork,
+} from './networks';
 import { availableMb, freeMb, haveLostContact, isUp, takesGroups, uncommittedMb } from './nodes';
 import { whyNotPrimary, type FailoverMode } from './replicas';
 import { canUse, describeDisk, hasPathToDisk, lostSharedDisk, missingFile, restrictedShares } from './storage';
@@ -227,6 +234,9 @@ export function addressObstacle(engine: Engine, { part }: ResourceRun, node: Nod
   // The first test nearly always fails at once, so most starts do not have to read `resource`.
   if (hasLostOnlyClients(engine, node) && resource.kind === 'ip_address')
     return { reason: 'network', text: `${node.subject.name} has no working client network` };
+  const { lostAddresses } = engine.faults;
+  if (lostAddresses.size > 0 && lostAddresses.has(linkKey(node.node.key, resource.key)))
+    return { reason: 'network', text: `the network of ${resource.name} is unavailable on ${node.subject.name}` };
   const assumed = networkOfUnplacedAddress(engine, node);
   const network = part.network ?? (assumed && resource.kind === 'ip_address' ? assumed : undefined);
   if (!network) return undefined;

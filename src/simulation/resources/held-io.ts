@@ -75,7 +75,7 @@ class WaitingServices {
     const source = host.infrastructure.replicatedDisks.get(disk.key)?.source.key;
     const storage = disk.replica && disk.replica.key === source ? disk.replica : disk.storage;
     if (!storage) return false;
-    const holdsIo = (one: NodeRun): boolean => this.holds.has(pathKey(one.node.key, storage.key));
+    const holdsIo = (user: NodeRun): boolean => this.holds.has(pathKey(user.node.key, storage.key));
     if (this.holds.has(storage.key) || holdsIo(node)) return true;
     if (!disk.isCsv || hasPathTo(host, node, storage)) return false;
     const forwarders = host.nodeList.filter((other) => isUp(other) && hasPathTo(host, other, storage));

@@ -345,6 +345,7 @@ function initialFaults({
     cabling: new Map(),
     withoutNetworks: new Set(),
     withoutClients: new Set(),
+    lostAddresses: new Set(),
     locations: new Map(),
     siteLinks: new Map(),
     partitions: [],

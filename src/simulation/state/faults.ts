@@ -42,6 +42,8 @@ export interface Faults {
   readonly withoutNetworks: Set<string>;
   /** Nodes of a guest cluster that cannot reach clients, nor a witness that is not a disk. */
   readonly withoutClients: Set<string>;
+  /** IP addresses of a guest cluster whose network has failed on a node that still reaches other clients, by `linkKey`. */
+  readonly lostAddresses: Set<string>;
 
   /** Links between sites that are down, by their keys. Only in the host cluster. */
   readonly siteLinks: Map<string, FailedLink>;
