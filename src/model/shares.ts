@@ -17,6 +17,12 @@ export function isShare(cluster: Cluster, { key, values }: Disk): boolean {
   return cluster.storages.get(values.storage?.key)?.values.kind === 'smb' && !cluster.diskResources.get(key);
 }
 
+/** Checks whether the volume of a disk is `\\server\share`, which cannot be a Cluster Shared Volume. */
+export function hasSharePath(cluster: Cluster, key: string): boolean {
+  const volumes = cluster.disks.get(key)?.volumes ?? [];
+  return volumes.some(({ path }) => path && shareOfPath(cluster, path.text));
+}
+
 /** Returns the declared file share that contains a path `\\server\share\…`. If several match, the longest one. */
 export function shareOfPath(cluster: Cluster, path: string): Disk | undefined {
   const found = resolvePath(cluster, path);

@@ -64,6 +64,12 @@ describe('held I/O', () => {
     ['until its I/O is redirected', design(patient, machines), onePath(900), 'V 0-300'],
     ['outside any group', design(patient, local), away(90), 'V 0-90'],
     ['on a file share', design('', onShare), away(90, 'storage NAS'), 'V 0-90'],
+    [
+      'a share redirects nothing',
+      design('', onShare.replace('storage = NAS', 'storage = NAS  shared_volume = true')),
+      '0s disconnect node A from storage NAS; 10s connect node A to storage NAS',
+      'V 0-10',
+    ],
     ['an NLB cluster has another member', design(patient, balanced), onePath(90), 'V 0-90'],
     ['or none', design(patient, balanced), away(90), 'V 0-90, W 0-90, Web 0-90'],
     ['the disk of a guest cluster', design('', guests), away(90, 'storage Other'), 'G 0-90, SQL 0-90'],

@@ -12,7 +12,7 @@ import { sharedPlacesOf } from '../../model/needs/unnamed-files';
 import { machinesOf, reaches } from '../../model/owners';
 import { defaultResiliency, poolsOf } from '../../model/pools';
 import { usableReplicaOf } from '../../model/replicas';
-import { isShare } from '../../model/shares';
+import { hasSharePath, isShare } from '../../model/shares';
 import { hasDevices } from '../../model/ties';
 import { SubjectNumbers } from '../../run/subject-table';
 import { subjectOf, type Subject } from '../../run/trace';
@@ -197,7 +197,9 @@ function diskParts(cluster: Cluster, nodes: readonly ClusterNode[], subjectNumbe
     const replica = disk && storage && storagePart(usableReplicaOf(cluster, disk)?.key);
     // Files that are on a storage, on one or another of its Cluster Shared Volumes, are redirected like these.
     const isOfVolumes = provider?.kind === 'storage' && provider.values.kind !== 'smb' && !cluster.host;
-    const isCsv = disk?.values.shared_volume ?? (isOfVolumes && provider === sharedPlacesOf(cluster).only);
+    const isCsv = disk
+      ? disk.values.shared_volume && !hasSharePath(cluster, disk.key)
+      : isOfVolumes && provider === sharedPlacesOf(cluster).only;
     const other = isCsv || disk?.replica?.isSynchronous ? replica : undefined;
     const subject = disk && cluster.disks.get(key) && subjectOf('disk', disk.name);
     const part = {

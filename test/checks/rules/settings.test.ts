@@ -87,6 +87,7 @@ testPlaces([
     ['network P { speed = «1Gbps» }\nnetwork Q { speed = 10Gbps }\nstorage S { networks = [P, Q] }', 'P is slower than Q'],
   ]),
   ...rows('value/without-effect', [
+    ['storage NAS { kind = smb }\ndisk Sh { storage = NAS  «shared_volume = true»  volume "\\\\NAS\\VMs" }', 'is a file share'],
     [vm('X', 'protected_by = [Nightly, Away]', 'protected_by = «[Away]»'), 'Nightly does not apply to X'],
     [vm('X', 'protected_by = [Nightly]', 'protected_by = [Nightly, Away]')],
     ['group G { tier = Gold  virtual_machine X { tier = Bronze }  virtual_machine Y }'],

@@ -17,6 +17,7 @@ import {
 import { machinesOf } from '../../../model/owners';
 import { isPool, serversOf } from '../../../model/pools';
 import { isSharePath, witnessDisk } from '../../../model/quorum';
+import { hasSharePath } from '../../../model/shares';
 import { distinct, ofEach, present, unique } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import { attributeIn, setAttribute } from '../../edits/text';
@@ -155,7 +156,14 @@ function isOutsidePool({ values }: Element<'disk'>, { storages }: Cluster): bool
 
 const outsidePool = { applies: isOutsidePool, reason: 'the storage is not Storage Spaces Direct' };
 
-const ofDisk: Conditions<'disk'> = [{ attributes: ['thin'], ...outsidePool }];
+const ofDisk: Conditions<'disk'> = [
+  { attributes: ['thin'], ...outsidePool },
+  {
+    attributes: ['shared_volume'],
+    applies: ({ key, values }, cluster) => values.shared_volume && hasSharePath(cluster, key),
+    reason: 'the disk is a file share',
+  },
+];
 
 /** These conditions are only for `defaults`. In the block of an element, the attribute has a finding of its own. */
 const inheritedByDisk: Conditions<'disk'> = [{ attributes: ['resiliency'], ...outsidePool, hasOwnRule: true }];
