@@ -8,6 +8,7 @@ import { detectionTime, heartbeatBetween, heartbeatScope } from '../../model/hea
 import { collectionOfKind } from '../../model/kinds';
 import { hasLiveMigration } from '../../model/workgroup';
 import { machinesOf } from '../../model/owners';
+import { effectiveOfflineAction } from '../../model/ties';
 import { listedOutagesOf } from '../../run/applications';
 import type { Setting, SettingAttribute } from '../../run/causes';
 import type { EventCode } from '../../run/event-codes';
@@ -207,7 +208,9 @@ function stopSettings(period: PeriodInRun): readonly Setting[] {
   const { member } = period;
   const stopped = resourcesReaching(period, 'offline');
   if (member.kind === 'virtual_machine' && stopped.includes(member)) {
-    const isCalculated = member.values.offline_time === undefined && usesSavedState(period);
+    // A drain saves whatever the offline_action is, and offline_time is the time of that action.
+    const hasSaveTime = member.values.offline_time !== undefined && effectiveOfflineAction(member) === 'save';
+    const isCalculated = !hasSaveTime && usesSavedState(period);
     return [priorityOfMove(period) ?? settingOf(member, isCalculated ? 'memory' : 'offline_time')];
   }
   const [slowest] = stopped.toSorted(
@@ -266,13 +269,10 @@ function bootSettings({ cluster, run, events, to_ms }: PeriodInRun): readonly Se
 function unfinishedRepair({ cluster, run, from_ms }: PeriodInRun, blamed: Setting): Setting | undefined {
   if (blamed.attribute !== 'resiliency') return undefined;
   const pool = cluster.storages.get(cluster.disks.get(blamed.name.toLowerCase())?.values.storage?.key);
-  const ofPool = run.events.filter(
-    ({ subject, time_ms }) => subject.kind === 'storage' && subject.name === pool?.name && time_ms <= from_ms,
+  const change = run.events.findLast(
+    ({ code, subject, time_ms }) => code === 'volumes_changed' && subject.name === pool?.name && time_ms <= from_ms,
   );
-  const isUnfinished = (start: TraceEvent): boolean =>
-    start.code === 'repairing' &&
-    !ofPool.some(({ code, node, id }) => code === 'repaired' && node === start.node && id > start.id);
-  return pool && ofPool.some(isUnfinished) ? settingOf(pool, 'repair_time') : undefined;
+  return pool && change?.details?.unrepaired_nodes ? settingOf(pool, 'repair_time') : undefined;
 }
 
 function obstacleSettings(period: PeriodInRun): readonly Setting[] {

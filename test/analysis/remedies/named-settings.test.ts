@@ -136,3 +136,18 @@ it.each<readonly [string, SettingAttribute, string, string | undefined]>([
   expect(named.map((setting) => setting.attribute)).toContain(attribute);
   expect(remediesOfScenario(text)[0]?.title).toEqual(title && expect.stringContaining(title));
 });
+
+it.each([
+  ['save', 'offline_time'],
+  ['shut_down', 'memory'],
+])('a drain that saves a virtual machine with the offline_action %s names %s', (action, attribute) => {
+  const stated = machine(shared).replace('memory = 8GB', `$&  offline_action = ${action}  offline_time = 3m`);
+  // Without a domain, nothing moves live.
+  const text = twoNodes('2022', stated, 'at 0s drain node A').replace('version =', 'domain_controllers = []  $&');
+  const cluster = clusterOf(text);
+  const named = cluster.scenarios.all.flatMap((scenario) => {
+    const run = simulate(cluster, inputOfScenario(scenario));
+    return partsOfRun(cluster, run).flatMap((part) => detailsOfPart(cluster, run, part).settings);
+  });
+  expect(named[0]?.attribute).toBe(attribute);
+});
