@@ -215,7 +215,7 @@ it.each([
 
 it('fix says that choices are left', async () => {
   const { stdout } = await run(['fix', '-'], 'cluster C\nnode A { memory = 65.536MB }\n');
-  expect(stdout).toContain('fixes that you must choose yourself');
+  expect(stdout).toMatch(/fixes that you must choose yourself.*\n {2}\S+:2:\d+: .*65536MB/s);
 });
 
 describe('files are changed by --write and -o only', () => {

@@ -23,7 +23,14 @@ const relatedVerbs: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The verb that ends what another has done. */
-const reverseVerbs: Readonly<Record<string, string>> = { fail: 'repair', stop: 'start', shutdown: 'start' };
+const reverseVerbs: Readonly<Record<string, string>> = {
+  fail: 'repair',
+  stop: 'start',
+  shutdown: 'start',
+  pause: 'resume',
+  drain: 'resume',
+  isolate: 'rejoin',
+};
 
 const wordings = actionForms.flatMap(({ pattern }) => wordingsOf(pattern));
 
@@ -65,6 +72,13 @@ function isAction(text: string): boolean {
   return parseAction(text).problems.length === 0;
 }
 
+/** Returns the action that ends what another has done; undefined if there is none. */
+export function reverseAction(action: string): string | undefined {
+  const [verb = '', ...rest] = action.split(' ');
+  const reverse = [reverseVerbs[verb] ?? '', ...rest].join(' ');
+  return verb in reverseVerbs && isAction(reverse) ? reverse : undefined;
+}
+
 function withNames(wording: readonly string[], names: readonly Name[]): string {
   const left = [...names];
   return wording.map((word) => (isSlot(word) ? left.shift()?.written : word)).join(' ');
@@ -75,7 +89,9 @@ function withNames(wording: readonly string[], names: readonly Name[]): string {
  * `earlierVerb`: of the last action on the same elements.
  */
 export function intendedActions(line: LooseLine, earlierVerb: string | undefined): readonly string[] {
-  const { names, keywords, withoutTimes } = line;
+  const { names, withoutTimes } = line;
+  // PowerShell drains a node by pausing it with `-Drain`.
+  const keywords = line.keywords.filter((word) => word !== 'pause' || !line.keywords.includes('drain'));
   const at = keywords.findIndex((word) => verbs.has(word));
   const [verb = '', others] = [keywords[at], keywords.toSpliced(at, 1)];
   // What has no power cannot restart, so it is switched on again.

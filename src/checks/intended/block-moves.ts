@@ -5,6 +5,7 @@ import { blockSchema, mayContain } from '../../language/schema/schema';
 import { endOfLine, type Span, spanTouches } from '../../language/span';
 import { writeName, writeString } from '../../language/tokens';
 import type { Attribute, Block } from '../../language/tree';
+import { truthOf } from '../../model/bind/read-value';
 import { certainAttribute, certainBlock, declarationNaming, misplacedResource } from '../../model/bind/suggestions';
 import { adviceForWord } from '../../model/bind/usual-words';
 import type { Cluster } from '../../model/cluster';
@@ -87,8 +88,19 @@ function roleOfMachine({ groups }: Cluster, at: BlockAt, indentation: string, no
   return roleText(at, block.label.text, indentation, items);
 }
 
+/** Returns what a virtual machine says with an attribute such as `clustered = false`; undefined if it has none. */
+export function statedClustering({ items }: Block): boolean | undefined {
+  const attributes = items.filter((item) => item.kind === 'attribute');
+  const value = attributes.find(
+    ({ name }) => adviceForWord(name.text, 'virtual_machine')?.rewrite === 'clustered',
+  )?.value;
+  return value && 'text' in value ? truthOf(value.text) : undefined;
+}
+
 /** Administrators also call the owner of a role its host, so `vm A { host = … }` can still be meant as clustered. */
 function isUnclusteredOnPurpose({ settings }: Cluster, block: Block): boolean {
+  const isClustered = statedClustering(block);
+  if (isClustered !== undefined) return !isClustered;
   if (statedAttribute(block, 'virtual_machine', 'configuration_path')) return true;
   const hasKeyword = correctedSpelling(block.keyword.text, ['virtual_machine']) !== undefined;
   const isController = settings?.values.domain_controllers?.some(({ key }) => key === block.label?.text.toLowerCase());

@@ -41,7 +41,25 @@ const clusterStates: Readonly<Record<string, string>> = {
   online: 'running',
   down: 'stopped',
   offline: 'stopped',
+  stopped: 'stopped',
 };
+
+export const wordsForUp: ReadonlySet<string> = new Set(['up', 'online', 'serving']);
+const wordsForDown: ReadonlySet<string> = new Set(['down', 'offline', 'stopped', 'fail', 'outage']);
+
+/** Checks whether a line expects something to be available, on whichever node. */
+export function expectsAvailability({ keywords, names }: LooseLine): boolean {
+  return names.slice(1).every(({ kinds }) => kinds.length === 0) && keywords.some((word) => wordsForUp.has(word));
+}
+
+/** Reads `never down` as `always up`, except for a node, which can also be paused. */
+export function withoutNever(line: LooseLine): LooseLine {
+  const { keywords, names } = line;
+  const isAboutNode = names.some(({ kinds }) => kinds.includes('node'));
+  if (isAboutNode || !keywords.includes('never') || !keywords.some((word) => wordsForDown.has(word))) return line;
+  const opposites = keywords.filter((word) => word !== 'never').map((word) => (wordsForDown.has(word) ? 'up' : word));
+  return { ...line, keywords: [...opposites, 'always'] };
+}
 
 /** The words of lines such as `all roles online`. */
 const wordsOfServing: ReadonlySet<string> = new Set(['group', 'virtual_machine', 'up', 'online', 'serving']);
@@ -52,37 +70,44 @@ const leadingToNode: ReadonlySet<string> = new Set(['on', 'to', 'move', 'failove
 /** A loose line reads `in` as `within`. */
 const leadingToSite: ReadonlySet<string> = new Set([...leadingToNode, 'site', 'within', 'at']);
 
-function stateTerm(subject: string, kind: SubjectKind | undefined, words: readonly string[], node?: Name) {
+/** What recovers or comes back is up. */
+const statesOfWords: Readonly<Record<string, string>> = { repair: 'up', stopped: 'offline' };
+
+function stateTerms(
+  subject: string,
+  kind: SubjectKind | undefined,
+  words: readonly string[],
+  node?: Name,
+): readonly string[] {
   if (node && words.includes('owned') && words.every((word) => ['owned', 'by', 'node'].includes(word)))
-    return `${subject} owned by ${node.written}`;
+    return [`${subject} owned by ${node.written}`];
   const isSite = node?.kinds.includes('site') === true && !words.includes('node');
   const leading = isSite ? leadingToSite : leadingToNode;
   const stated = words.filter((word) => !(node && leading.has(word)));
-  // What recovers or comes back is up, and so is what is only expected on a node.
-  const [state = node && 'up', ...others] = stated.map((word) => (word === 'repair' ? 'up' : word));
-  if (state === undefined || others.length > 0 || !expectedStates.includes(state)) return undefined;
-  if (node && !words.some((word) => leading.has(word))) return undefined;
-  const [own, other] = stateWordsFor(kind, state);
+  // What is only expected on a node is up.
+  const [state = node && 'up', ...others] = stated.map((word) => statesOfWords[word] ?? word);
+  if (state === undefined || others.length > 0 || !expectedStates.includes(state)) return [];
+  if (node && !words.some((word) => leading.has(word))) return [];
   const on = words.includes('site') ? 'on site' : 'on';
-  return `${subject} ${own && !other ? own : state}${node ? ` ${on} ${node.written}` : ''}`;
+  return stateWordsFor(kind, state).map((own) => `${subject} ${own}${node ? ` ${on} ${node.written}` : ''}`);
 }
 
 /**
- * Returns the expectation, without `expect`, that a line stands for. Undefined if a word of it has no place there.
+ * Returns the expectations, without `expect`, that a line can stand for. None if a word of it has no place there.
  * `period`: the end of an expected state, such as ` within 5m`.
  */
-export function intendedExpectation(line: LooseLine, period: string): string | undefined {
+export function intendedExpectations(line: LooseLine, period: string): readonly string[] {
   const [name, node, ...more] = line.names;
   const [time] = line.times;
   const all = line.keywords.filter((word) => word !== 'expect' && word !== 'always');
-  if (more.length > 0) return undefined;
+  if (more.length > 0) return [];
   if (!name) {
     const state = all.length === 2 && all[0] === 'cluster' ? clusterStates[all[1] ?? ''] : undefined;
-    return state === undefined ? undefined : `cluster ${state}${period}`;
+    return state === undefined ? [] : [`cluster ${state}${period}`];
   }
   if (meansAll(name)) {
     const areServing = (node?.key ?? 'services') === 'services' && all.every((word) => wordsOfServing.has(word));
-    return areServing ? `all services serving${period}` : undefined;
+    return areServing ? [`all services serving${period}`] : [];
   }
   const kindAt = all.findIndex((word) => isSubjectKind(word) && !(node && word === 'node'));
   // A loose line has one word for workloads and applications.
@@ -92,11 +117,15 @@ export function intendedExpectation(line: LooseLine, period: string): string | u
   const subject = written ? `${written} ${name.written}` : name.written;
   if (words.includes('outage')) {
     const others = words.filter((word) => !['outage', 'of', 'for'].includes(word)).join(' ');
-    if (node) return undefined;
-    if (others === 'no' && !time) return `no outage of ${subject}`;
-    return others === '' && time?.after === 'below' ? `outage of ${subject} below ${time.text}` : undefined;
+    if (node) return [];
+    const isZero = others === '' && time?.ms === 0 && (time.after ?? 'below') === 'below';
+    if (isZero || (others === 'no' && !time)) return [`no outage of ${subject}`];
+    return others === '' && time?.after === 'below' ? [`outage of ${subject} below ${time.text}`] : [];
   }
   const declared = (['virtual_machine', ...subjectKinds] as const).find((kind) => name.kinds.includes(kind));
-  const term = stateTerm(subject, written ?? declared, words, node);
-  return term === undefined ? undefined : term + period;
+  const kind = written ?? declared;
+  const terms = stateTerms(subject, kind, words, node);
+  // A role can be `online` while its clients cannot use it.
+  const isNeverDown = line.keywords.includes('always') && kind !== 'node' && !node && expectsAvailability(line);
+  return terms.map((term) => (isNeverDown ? `no outage of ${subject}` : term + period));
 }

@@ -28,7 +28,7 @@ import {
 } from '../edits/text';
 import { folderNameOf } from '../edits/unused-values';
 import { insertBeside, replaceBy } from './beside';
-import { blockMoves } from './block-moves';
+import { blockMoves, statedClustering } from './block-moves';
 import { asComment } from './comment';
 import { drivesToPool } from './drives';
 import { possibleOwnersMoves, type Nesting } from './misplaced';
@@ -227,6 +227,15 @@ function asKindOfMemory(unknown: Unknown): readonly Fix[] {
   return meansDynamic === isDynamic ? removed(unknown) : [];
 }
 
+/** Removes `clustered = …` once the place of the virtual machine says the same. Until then, other fixes need it. */
+function asClustering(unknown: Unknown): readonly Fix[] {
+  const [{ block }, parent] = unknown.nesting;
+  const isClustered = statedClustering(block);
+  if (isClustered === undefined || block.keyword.text !== 'virtual_machine') return [];
+  const isInPlace = isClustered ? parent?.block.keyword.text === 'group' : !parent;
+  return isInPlace ? removed(unknown) : [];
+}
+
 function commentIf({ nesting: [own], attribute }: Unknown, addsNothing: boolean): readonly Fix[] {
   return addsNothing ? asComment(own.declaration, attribute, true) : [];
 }
@@ -322,6 +331,7 @@ const rewrites: Readonly<Record<Rewrite, (unknown: Unknown) => readonly Fix[]>> 
   drives: ({ cluster, attribute }) => drivesToPool(cluster, attribute),
   'prefix length': asPrefixLength,
   'dynamic memory': asKindOfMemory,
+  clustered: asClustering,
   domain: asDomain,
   'failback window': ({ nesting: [own], attribute }) =>
     own.block.keyword.text === 'group' ? splitFailbackWindow(own, attribute) : [],

@@ -3,12 +3,22 @@
 import type { Declaration, Edit, Fix, Place } from '../../language/declaration';
 import { lex } from '../../language/lexer';
 import { parseAction } from '../../language/parser/parse';
+import { writeDuration } from '../../language/schema/units';
 import type { Span } from '../../language/span';
 import type { Block, Item } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
-import { containsComment, insertion, insertStatements, removeKeepingComments, removeStatement } from '../edits/text';
-import { intendedActions } from './action';
-import { intendedExpectation, isExpectation } from './expectation';
+import {
+  containsComment,
+  insertion,
+  insertStatements,
+  lineBreakOf,
+  lineStartAt,
+  removeKeepingComments,
+  removeStatement,
+  type BlockAt,
+} from '../edits/text';
+import { intendedActions, reverseAction } from './action';
+import { expectsAvailability, intendedExpectations, isExpectation, withoutNever } from './expectation';
 import { EarlierLines, impliedPeriod, intendedPeriods, type ActionTime, type Position } from './timeline';
 import { readLoosely, waitOf, type LooseLine } from './words';
 
@@ -18,17 +28,28 @@ interface Intended {
   readonly isCertain: boolean;
 }
 
+/** `time` is undefined if the line does not fit an action. `end_ms`: when an action with `for 5m` is to be reversed. */
+interface IntendedAction extends Intended {
+  readonly time?: ActionTime;
+  readonly end_ms?: number;
+}
+
 function hasOnlyDeclaredNames({ names }: LooseLine): boolean {
   return names.every(({ kinds }) => kinds.length > 0);
 }
 
-/** Reads a line as an action, and adds it to the earlier lines. `time` is undefined if the line does not fit one. */
-function readAction(line: LooseLine, earlier: EarlierLines): Intended & { readonly time?: ActionTime } {
+/** Reads a line as an action, and adds it to the earlier lines. */
+function readAction(line: LooseLine, earlier: EarlierLines): IntendedAction {
+  const [length, secondLength] = line.times.filter(({ after }) => after === 'for');
+  if (length && !secondLength) {
+    const { texts, time } = readAction({ ...line, times: line.times.filter((other) => other !== length) }, earlier);
+    earlier.isTimeKnown = false;
+    return { texts, isCertain: false, ...(time && { time, end_ms: time.ms + length.ms }) };
+  }
   const [written, second] = line.times;
   const actions = intendedActions(line, earlier.actionOn(line)?.verb);
-  // `for 5m` is a length, which no action has.
-  const hasLength = second !== undefined || written?.after === 'for' || written?.after === 'below';
-  if (hasLength || (actions.length === 0 && written && written.after !== 'at')) {
+  const hasOtherTime = second !== undefined || written?.after === 'below';
+  if (hasOtherTime || (actions.length === 0 && written && written.after !== 'at')) {
     earlier.isTimeKnown = false;
     return { texts: [], isCertain: false };
   }
@@ -44,8 +65,10 @@ function readExpectation(line: LooseLine, position: Position): Intended {
   const { periods, isCertain } = line.keywords.includes('outage')
     ? { periods: [''], isCertain: true }
     : intendedPeriods(line, position);
-  const texts = periods.flatMap((period) => intendedExpectation(line, period) ?? []).map((text) => `expect ${text}`);
-  return { texts, isCertain: isCertain && hasOnlyDeclaredNames(line) };
+  const texts = periods.flatMap((period) => intendedExpectations(line, period)).map((text) => `expect ${text}`);
+  // `stays offline` and `stays on HV1` can also be meant from some time on.
+  const isStartUnknown = periods.includes(' always') && !expectsAvailability(line);
+  return { texts, isCertain: isCertain && texts.length === 1 && !isStartUnknown && hasOnlyDeclaredNames(line) };
 }
 
 /** A line of a scenario. `line` is undefined if it cannot be read loosely. */
@@ -65,7 +88,7 @@ interface Section {
   readonly expectations: Expectation[];
   /** When the waits are over; undefined if that is not known. */
   end_ms?: number | undefined;
-  action?: Statement & Intended & { readonly time?: ActionTime };
+  action?: Statement & IntendedAction;
 }
 
 function readSections(
@@ -83,7 +106,14 @@ function readSections(
     const wait_ms = line && waitOf(line);
     if (item.kind === 'expect' || (line && isExpectation(line, text))) {
       const { last_ms = 0, waited_ms, isTimeKnown } = earlier;
-      section.expectations.push({ item, text, line, since_ms: last_ms, waited_ms, isTimeKnown });
+      section.expectations.push({
+        item,
+        text,
+        line: line && withoutNever(line),
+        since_ms: last_ms,
+        waited_ms,
+        isTimeKnown,
+      });
       if (line) earlier.addExpectation(line);
     } else if (wait_ms !== undefined) {
       earlier.addWait(wait_ms);
@@ -176,10 +206,49 @@ function actionFixes(declaration: Declaration, section: Section): readonly Fix[]
   }));
 }
 
-function expectationFixes(declaration: Declaration, expectation: Expectation, { action }: Section): readonly Fix[] {
-  const { line, waited_ms, isTimeKnown } = expectation;
+/**
+ * Returns the fixes for an action with a length. Its reverse goes below the expectations that follow, because these
+ * count from the action above them.
+ */
+function lengthFixes(scenario: BlockAt, section: Section, sections: readonly Section[]): readonly Fix[] {
+  const { block, declaration } = scenario;
+  const { action } = section;
+  const end_ms = action?.end_ms;
+  const later = sections.slice(sections.indexOf(section) + 1).flatMap((below) => below.action ?? []);
+  if (!action || end_ms === undefined || !later.every(hasTimeFromStart)) return [];
+  const next = later.find(({ time }) => time && time.ms >= end_ms);
+  const above = block.items.at(next ? block.items.indexOf(next.item) - 1 : -1);
+  return actionFixes(declaration, section).flatMap((fix, index) => {
+    const reverse = reverseAction(action.texts[index]?.replace(/^at \S+ /, '') ?? '');
+    if (reverse === undefined) return [];
+    const text = `at ${writeDuration(end_ms)} ${reverse}`;
+    const edits = [...fix.edits, insertStatements(scenario, [text], above)];
+    return { ...fix, title: `${fix.title}, and add ${text}`, edits };
+  });
+}
+
+/** `always` counts from the action above it, so it only covers the whole scenario above the first one. */
+function aboveActions(scenario: BlockAt, { item }: Statement, text: string, preferred: boolean): Fix {
+  const { block, declaration } = scenario;
+  const first = block.items.find(({ kind }) => kind === 'at') ?? item;
+  const { start } = first.span;
+  const indentation = declaration.text.slice(lineStartAt(declaration.text, start), start);
+  const separator = indentation.trim() === '' ? lineBreakOf(declaration) + indentation : '; ';
+  const edits = [insertion(declaration, start, text + separator), removeStatement(declaration, item.span)];
+  return { title: `Change to ${text}, above the first action`, preferred, edits };
+}
+
+function expectationFixes(scenario: BlockAt, expectation: Expectation, { action }: Section): readonly Fix[] {
+  const { declaration } = scenario;
+  const { item, line, since_ms, waited_ms, isTimeKnown } = expectation;
   if (!line) return [];
   const { texts, isCertain } = readExpectation(line, { ...expectation, next_ms: action?.time?.ms });
+  if (texts.some((text) => text.endsWith(' always')) && (since_ms > 0 || !isTimeKnown)) {
+    if (containsComment(declaration, item.span)) return [];
+    // The guess for the time of the next action depends on this line.
+    const preferred = isCertain && action?.time?.isGuess !== true;
+    return texts.map((text) => aboveActions(scenario, expectation, text, preferred));
+  }
   const dependsOnTime = line.times.length === 0 ? waited_ms !== undefined : line.times[0]?.after === 'by';
   return replacements(declaration, expectation, { texts, isCertain: isCertain && (isTimeKnown || !dependsOnTime) });
 }
@@ -191,12 +260,19 @@ export function statementFixes(
   scenario: Block,
 ): ReadonlyMap<Item, readonly Fix[]> {
   const fixes = new Map<Item, readonly Fix[]>();
-  for (const section of readSections(cluster, declaration, scenario.items, new EarlierLines())) {
+  const at = { block: scenario, declaration };
+  const sections = readSections(cluster, declaration, scenario.items, new EarlierLines());
+  for (const section of sections) {
     const ofWaits = waitFixes(declaration, section);
     for (const wait of section.waits) fixes.set(wait, ofWaits);
     for (const expectation of section.expectations)
-      fixes.set(expectation.item, expectationFixes(declaration, expectation, section));
-    if (section.action) fixes.set(section.action.item, actionFixes(declaration, section));
+      fixes.set(expectation.item, expectationFixes(at, expectation, section));
+    const { action } = section;
+    if (action)
+      fixes.set(
+        action.item,
+        action.end_ms === undefined ? actionFixes(declaration, section) : lengthFixes(at, section, sections),
+      );
   }
   return fixes;
 }

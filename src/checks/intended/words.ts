@@ -15,7 +15,8 @@ import { firstNamed } from '../queries/names';
 const synonyms: Readonly<Record<string, string>> = {
   expect: 'assert, check, verify, ensure, require, should, must',
   within: 'in',
-  always: 'all the time',
+  always: 'all the time, at all times, the whole time, throughout, stay, remain, keep',
+  no: 'zero',
   below: 'under, less than, shorter than, <',
   outage: 'downtime, interruption, outages',
   owned: 'owner',
@@ -24,14 +25,15 @@ const synonyms: Readonly<Record<string, string>> = {
     'back, back up, back online, recovered, restored',
     'available, reachable, accessible, usable, responding, responds, working, works, operational, ready',
   ].join(', '),
-  down: 'stopped, off, dead, unavailable',
+  down: 'dead, unavailable',
+  stopped: 'stopped, off',
   fail: 'kill, lose, break, die, destroy, unplug, goes down, loses power',
   poweroff: 'poweroff, power off, turn off, switch off',
   repair: 'unfail, restore, recover, fix, revive, return, bring back, comes back',
   start: 'boot, power on, turn on, poweron',
   shutdown: 'shut down',
   restart: 'reboot',
-  drain: 'evacuate',
+  drain: 'evacuate, pause and drain',
   pause: 'suspend',
   resume: 'unpause, undrain, unsuspend',
   rejoin: 'unisolate',
@@ -60,7 +62,7 @@ const keywords: ReadonlySet<string> = new Set([
 ]);
 
 const meanings: ReadonlyMap<string, string> = new Map([
-  ...[...keywords, 'after', 'for'].map((word) => [word, word] as const),
+  ...[...keywords, 'after', 'for', 'never'].map((word) => [word, word] as const),
   ...Object.entries(synonyms).flatMap(([word, others]) => others.split(', ').map((other) => [other, word] as const)),
 ]);
 

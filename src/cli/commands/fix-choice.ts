@@ -17,7 +17,7 @@ interface Choice extends AppliedFix {
   readonly edits: readonly Edit[];
 }
 
-function choicesOf({ documents }: Design, { code, place, fixes }: Finding): readonly Choice[] {
+function choicesOf({ documents }: Pick<Design, 'documents'>, { code, place, fixes }: Finding): readonly Choice[] {
   const at = rangeIn(documents, place);
   if (!at) return [];
   const { line, character } = at.range.start;
@@ -28,6 +28,11 @@ function choicesOf({ documents }: Design, { code, place, fixes }: Finding): read
 
 function placedTitle({ file, line, column, title }: Choice): string {
   return `${file}:${line}:${column}: ${title}`;
+}
+
+/** Returns the titles of the fixes of some findings, each with its place, as `--apply` takes them. */
+export function placedTitles(design: Pick<Design, 'documents'>, findings: readonly Finding[]): readonly string[] {
+  return findings.flatMap((finding) => choicesOf(design, finding)).map(placedTitle);
 }
 
 /** A title that several findings share is chosen together with its place. */

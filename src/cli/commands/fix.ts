@@ -13,7 +13,7 @@ import { binaryErrors, gatherSources, readSource, refuseStandardInput } from '..
 import { diffOf, type EditedSource, editedSources, editOutcome } from './apply';
 import { notRunOutcome, unknownRuleError } from './common';
 import { describePart } from './diagnostics';
-import { applyChosenFix } from './fix-choice';
+import { applyChosenFix, placedTitles } from './fix-choice';
 
 /** Areas of findings that the parser reports; all others come from `rules`. */
 const readingAreas = /^(?:language|version)\//;
@@ -37,17 +37,21 @@ function fixText(
   files: readonly EditedSource[],
   applied: readonly AppliedFix[],
   findings: readonly Finding[],
+  titles: readonly string[],
   parts: readonly string[],
   write: boolean,
 ): Printout {
   const errors = findings.filter(({ severity }) => severity === 'error').length;
   const choices = findings.filter(needsChoice).length;
+  // The titles and their places are those of the fixed text.
+  const advice = write || applied.length === 0 ? 'Add' : 'After --write, add';
   const left = [
     ...(errors === 0 ? parts.map(describePart) : []),
     ...(errors > 0 ? [`Left to correct by hand: ${countOf(errors, 'error')}. See 'hacluster check'.`] : []),
     ...(choices > 0
       ? [
-          `${formatCount(choices, 'finding has', 'findings have')} fixes that you must choose yourself. See 'hacluster check', and add --apply with the title of a fix.`,
+          `${formatCount(choices, 'finding has', 'findings have')} fixes that you must choose yourself. ${advice} --apply with the title of a fix:`,
+          ...titles.map((title) => `  ${title}`),
         ]
       : []),
   ];
@@ -88,5 +92,6 @@ export function fixCommand(call: FixCall, stdin: Uint8Array): CommandOutcome {
   const texts = documents.map((document) => ({ uri: document.file, text: document.text() }));
   const fixed = editedSources(gathered.sources, texts);
   const parts = documents.some(hasCluster) ? [] : [source.name];
-  return editOutcome(fixed, applied, fixText(fixed, applied, findings, parts, write), call);
+  const titles = placedTitles({ documents }, findings.filter(needsChoice));
+  return editOutcome(fixed, applied, fixText(fixed, applied, findings, titles, parts, write), call);
 }

@@ -32,6 +32,7 @@ export type Rewrite =
   | 'drives'
   | 'prefix length'
   | 'dynamic memory'
+  | 'clustered'
   | 'domain'
   | 'failback window'
   | 'keep apart'
@@ -465,6 +466,7 @@ export const writtenOtherwise: readonly Row[] = [
     parents: ['virtual_machine'],
     words: 'clustered highlyavailable ha',
     advice: 'It is clustered if it is inside a group block.',
+    rewrite: 'clustered',
   },
   {
     parents: ['virtual_machine'],

@@ -12,8 +12,58 @@ it.each(['back', 'available', 'up', 'is running', 'up and running', 'reachable',
   },
 );
 
+const failure = 'at 0s fail storage SAN; at 5m repair storage SAN';
+
+it.each([
+  'SQL always online',
+  'SQL up always',
+  'SQL stays up',
+  'SQL keeps running',
+  'SQL is never down',
+  'SQL never goes down',
+  'SQL downtime = 0s',
+  'zero downtime for SQL',
+])('%j allows no outage in the whole scenario', (words) => {
+  expectMeant(inScenario(`${failure}; expect ${words}`), inScenario(`${failure}; expect no outage of SQL`));
+});
+
+it.each([
+  ['cluster always running', 'cluster running always'],
+  ['cluster never down', 'cluster running always'],
+  ['HV1 stays up', 'HV1 up always'],
+  ['HV1 online always', 'HV1 up always'],
+])('%j becomes %j above the first action', (typed, meant) => {
+  expectMeant(inScenario(`${failure}; expect ${typed}`), inScenario(`expect ${meant}; ${failure}`));
+});
+
+it.each([
+  'SQL online always',
+  'SQL stays offline',
+  'SQL stays on HV1',
+  'SQL never online',
+  'HV1 never down',
+  'SQL is dead',
+])('%j is not changed unasked', (words) => {
+  const text = inScenario(`${failure}; expect ${words}`);
+  expectMeant(text, text);
+});
+
+it.each([
+  ['vm DC { host = HV1  memory = 8GB  clustered = false }', 'virtual_machine DC { host = HV1  memory = 8GB }'],
+  ['vm DC { memory = 8GB  ha = yes }', 'group DC { virtual_machine DC { memory = 8GB } }'],
+  [
+    'vm DC { memory = 8GB  preferred_host = HV2 }',
+    'group DC { preferred_owners = [HV2]  virtual_machine DC { memory = 8GB } }',
+  ],
+])('%j keeps its place in the cluster', (typed, meant) => {
+  expectMeant(design({ more: typed }), design({ more: meant }));
+});
+
 // prettier-ignore
 it.each([
+  ['expect SQL stopped at 1m', 'expect SQL offline at 1m'],
+  ['expect HV1 stopped', 'expect HV1 down'],
+  ['at 0s pause node HV1 -Drain', 'at 0s drain node HV1'],
   ['expect CSV1 available', 'expect CSV1 online'],
   ['expect SQL online in 5 min', 'expect SQL online within 5m'],
   ['expect SQL fails over to HV1 in 5 min', 'expect SQL serving on HV1 within 5m'],
@@ -37,6 +87,9 @@ it.each([
   ['at 0s drain node HV2; reboot HV2; after 5m resume HV2', 'at 0s drain node HV2; at 10m restart node HV2; at 15m resume node HV2'],
   ['at 0s fail node HV2; expect SQL online; repair HV2', 'at 0s fail node HV2; expect SQL online at 599s; at 10m repair node HV2'],
   ['at 0s fail node HV2; expect SQL back; at 1m repair node HV2', 'at 0s fail node HV2; expect SQL serving at 59s; at 1m repair node HV2'],
+  ['at 1m fail storage SAN for 3m; expect SQL serving within 5m', 'at 1m fail storage SAN; expect SQL serving within 5m; at 4m repair storage SAN'],
+  ['drain HV1 for 3m; at 9m fail node HV2', 'at 0s drain node HV1; at 3m resume node HV1; at 9m fail node HV2'],
+  ['at 1m fail node HV2; expect all roles always online', 'expect all services serving always; at 1m fail node HV2'],
   ['at 1m fail node HV2; expect SQL back after 5 min', 'at 1m fail node HV2; expect SQL serving at 6m'],
 ])('%j is left to the user, whose first choice is %j', (typed, chosen) => {
   expect(fixText(inScenario(typed)).text).toBe(inScenario(typed));

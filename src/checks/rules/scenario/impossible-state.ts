@@ -2,7 +2,8 @@
 
 import { labelOfKind } from '../../../model/kinds';
 import { capitalised, formatList } from '../../../util/text';
-import { stateWordsFor, type SubjectKind } from '../../intended/expectation';
+import { stateWordsFor, wordsForUp, type SubjectKind } from '../../intended/expectation';
+import { statementFixes } from '../../intended/statements';
 import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
 import { kindOfSubject } from './steps';
@@ -20,7 +21,7 @@ export const impossibleState: DeclarationRule = {
   severity: 'warning',
   about: ['scenario'],
   check: (bound, design) =>
-    elementsIn(bound, 'scenario').flatMap(({ statements, declaration }) =>
+    elementsIn(bound, 'scenario').flatMap(({ statements, declaration, block }) =>
       statements.flatMap((statement): readonly Found[] => {
         if (statement.kind !== 'expect' || (statement.term?.kind !== 'state' && statement.term?.kind !== 'owned'))
           return [];
@@ -38,15 +39,18 @@ export const impossibleState: DeclarationRule = {
         const meant = stateWordsFor(kind, state.text);
         if (meant.includes(state.text)) return [];
         const isCertain = meant.length === 1 && (kind !== 'application' || !/pending|partial/.test(state.text));
+        const renamings = meant.map((word) => ({
+          title: `Change to ${word}`,
+          preferred: isCertain,
+          edits: [{ place, newText: word }],
+        }));
+        // Whoever writes `up always` means the whole scenario.
+        const isNeverDown = statement.time?.kind === 'always' && !node && wordsForUp.has(state.text);
         return [
           {
             message: `${subject.name.text} never has the state ${state.text}: did you mean ${formatList(meant, 'or')}?`,
             place,
-            fixes: meant.map((word) => ({
-              title: `Change to ${word}`,
-              preferred: isCertain,
-              edits: [{ place, newText: word }],
-            })),
+            fixes: isNeverDown ? (statementFixes(design.cluster, declaration, block).get(statement) ?? []) : renamings,
           },
         ];
       }),
