@@ -17,6 +17,7 @@ describe('searching the command palette', () => {
     ['fail', 'hacluster.simulateFailover'],
     ['impact', 'hacluster.showDependencies'],
     ['maintenance', 'hacluster.chooseAnalysis'],
+    ['patch', 'hacluster.chooseAnalysis'],
     ['capacity', 'hacluster.chooseAnalysis'],
     ['migrate', 'hacluster.moveGroup'],
     ['rto', 'hacluster.chooseAnalysis'],

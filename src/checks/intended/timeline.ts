@@ -85,7 +85,7 @@ export class EarlierLines {
   }
 }
 
-/** Where an expectation stands among the actions and waits. */
+/** The position of an expectation among the actions and waits. */
 export interface Position {
   /** The time of the action above it. */
   readonly since_ms: number;
