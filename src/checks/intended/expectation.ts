@@ -129,3 +129,13 @@ export function intendedExpectations(line: LooseLine, period: string): readonly 
   const isNeverDown = line.keywords.includes('always') && kind !== 'node' && !node && expectsAvailability(line);
   return terms.map((term) => (isNeverDown ? `no outage of ${subject}` : term + period));
 }
+
+/** Reads `SQL back within 5m` as `outage of SQL below 5m`. Returns nothing for any other line. */
+export function outageLimits(line: LooseLine): readonly string[] {
+  const [time] = line.times;
+  const isAboutService = !line.names.some((name) => meansAll(name) || name.kinds.includes('node'));
+  const isBack = expectsAvailability(line) || line.keywords.includes('repair');
+  if (time?.after !== 'within' || !isAboutService || !isBack) return [];
+  const keywords = ['outage', ...line.keywords.filter(isSubjectKind)];
+  return intendedExpectations({ ...line, keywords, times: [{ ...time, after: 'below' }] }, '');
+}

@@ -18,7 +18,7 @@ import {
   type BlockAt,
 } from '../edits/text';
 import { intendedActions, reverseAction } from './action';
-import { expectsAvailability, intendedExpectations, isExpectation, withoutNever } from './expectation';
+import { expectsAvailability, intendedExpectations, isExpectation, outageLimits, withoutNever } from './expectation';
 import { EarlierLines, impliedPeriod, intendedPeriods, type ActionTime, type Position } from './timeline';
 import { readLoosely, waitOf, type LooseLine } from './words';
 
@@ -66,6 +66,9 @@ function readExpectation(line: LooseLine, position: Position): Intended {
     ? { periods: [''], isCertain: true }
     : intendedPeriods(line, position);
   const texts = periods.flatMap((period) => intendedExpectations(line, period)).map((text) => `expect ${text}`);
+  // Below a repair, `back within 5m` can count from the repair or from the failure.
+  const limits = position.isSecondAction && texts.length > 0 ? outageLimits(line) : [];
+  if (limits.length > 0) return { texts: [...limits.map((text) => `expect ${text}`), ...texts], isCertain: false };
   // `stays offline` and `stays on HV1` can also be meant from some time on.
   const isStartUnknown = periods.includes(' always') && !expectsAvailability(line);
   return { texts, isCertain: isCertain && texts.length === 1 && !isStartUnknown && hasOnlyDeclaredNames(line) };
@@ -105,7 +108,7 @@ function readSections(
     const line = readLoosely(text, cluster);
     const wait_ms = line && waitOf(line);
     if (item.kind === 'expect' || (line && isExpectation(line, text))) {
-      const { last_ms = 0, waited_ms, isTimeKnown } = earlier;
+      const { last_ms = 0, waited_ms, isTimeKnown, isSecondAction } = earlier;
       section.expectations.push({
         item,
         text,
@@ -113,6 +116,7 @@ function readSections(
         since_ms: last_ms,
         waited_ms,
         isTimeKnown,
+        isSecondAction,
       });
       if (line) earlier.addExpectation(line);
     } else if (wait_ms !== undefined) {

@@ -33,6 +33,8 @@ export class EarlierLines {
   waited_ms: number | undefined;
   /** False after a line that may let time pass, but was not understood, and after a time that is a guess. */
   isTimeKnown = true;
+  /** Whether the last action is on an element that an earlier one was on, as a repair is. */
+  isSecondAction = false;
   private readonly actions = new Map<string, { readonly verb: string; readonly time_ms: number }>();
 
   actionOn({ names }: LooseLine): { readonly verb: string; readonly time_ms: number } | undefined {
@@ -67,6 +69,7 @@ export class EarlierLines {
     if (line.times.some(isFromStart)) this.isTimeKnown = true;
     if (isGuess) this.isTimeKnown = false;
     this.waited_ms = undefined;
+    this.isSecondAction = this.actionOn(line) !== undefined;
     this.actions.set(line.names[0]?.key ?? '', { verb, time_ms: ms });
     this.last_ms = ms;
     this.expected_ms = undefined;
@@ -91,6 +94,8 @@ export interface Position {
   readonly since_ms: number;
   /** The sum of the waits between that action and it; undefined if there are none. */
   readonly waited_ms: number | undefined;
+  /** Whether the action above it follows another on the same element. */
+  readonly isSecondAction: boolean;
   /** The time of the action below it; undefined if there is none. */
   readonly next_ms: number | undefined;
 }

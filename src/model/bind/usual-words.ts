@@ -289,7 +289,7 @@ export const writtenOtherwise: readonly Row[] = [
   {
     parents: ['storage', 'disk', 'node', 'adapter'],
     words: 'mpio* multipath* paths',
-    advice: 'Each adapter on a network of the storage is already a path.',
+    advice: 'Each adapter on a network of the storage is already a path. A storage also takes a path_timeout.',
     rewrite: 'comment if true',
   },
   {

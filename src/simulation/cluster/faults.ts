@@ -303,7 +303,7 @@ export function setDomainFault(engine: Engine, kind: LocationKind, key: string, 
   }
   if (failed) for (const node of concerned) failNode(engine, node, cause);
   for (const device of changing) (failed ? failDevice : repairDevice)(engine, device, cause);
-  // The roles of lost nodes have to open their disks anew, which no held I/O bridges.
+  // The roles of lost nodes have to open their disks again, which no held I/O bridges.
   for (const storage of affected) setStorageFault(engine, storage, failed, cause, concerned.length === 0);
   if (affectsWitness) setWitnessFault(engine, failed, cause);
   if (!failed) for (const node of concerned) repairNode(engine, node, cause);

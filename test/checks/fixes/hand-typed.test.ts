@@ -106,6 +106,20 @@ describe('lines of a scenario', () => {
     expectMeant(withScenario(typed), withScenario(typed));
   });
 
+  it.each(['back within 5m', 'recovers within 5m', 'up in 5 min'])(
+    'offer both starts of "%s" below a repair',
+    (typed) => {
+      const { findings } = findingsOf(
+        withScenario(`at 0s fail node HV2 / at 30m repair node HV2 / expect SQL ${typed}`),
+      );
+      const fixes = findings.filter(({ severity }) => severity === 'error').flatMap((finding) => finding.fixes);
+      expect(fixes).toMatchObject([
+        { title: 'Change to expect outage of SQL below 5m', preferred: false },
+        { title: 'Change to expect SQL serving within 5m', preferred: false },
+      ]);
+    },
+  );
+
   it('offer each kind of element that has the name', () => {
     const { findings } = findingsOf(design({ more: 'network SAN { role = none }\nscenario T { fail SAN }' }));
     const fixes = findings.filter(({ code }) => code === 'language/syntax').flatMap((finding) => finding.fixes);
