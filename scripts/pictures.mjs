@@ -160,7 +160,7 @@ const panels = {
   'docs/images/failures': async (page) => {
     await page.setViewportSize({ width: 1440, height: 615 });
     await plan(page, 'office', 'Verify Failure Tolerance');
-    await panel(page).locator('.remedies[aria-busy="false"]').waitFor();
+    await panel(page).locator('.remedy-rows li[data-check="checked"]').first().waitFor();
   },
   'docs/images/capacity': (page) => plan(page, 'sixteen-hosts', 'Plan Capacity'),
   'docs/images/maintenance': (page) => plan(page, 'three-node-lab', 'Plan Maintenance'),
