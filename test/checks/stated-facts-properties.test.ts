@@ -190,6 +190,12 @@ describe('preferred fixes keep every figure, or add up the parts of a time', () 
         text = results[choice % results.length];
       }
     });
-    fc.assert(property, { numRuns: propertyRuns(200), examples: [['cluster New { quorum  1TB-1 GB }', 0]] });
+    fc.assert(property, {
+      numRuns: propertyRuns(200),
+      examples: [
+        ['cluster New { quorum  1TB-1 GB }', 0],
+        ['cluster New { quorum  1TB-1 GB-1 GB }', 0],
+      ],
+    });
   });
 });

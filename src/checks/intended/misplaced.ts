@@ -8,7 +8,7 @@ import { writeName } from '../../language/tokens';
 import type { Attribute, Block, Value } from '../../language/tree';
 import { readValue } from '../../model/bind/read-value';
 import { createReporter, type ReferenceUse } from '../../model/bind/report';
-import { attributeNamed, certainAttribute, isDependsOn } from '../../model/bind/suggestions';
+import { attributeNamed, certainAttribute, isDependsOn, isWordForBlock } from '../../model/bind/suggestions';
 import type { Cluster } from '../../model/cluster';
 import {
   attributeIn,
@@ -219,13 +219,19 @@ export function possibleOwnersMoves(cluster: Cluster, [role]: Nesting, { value, 
   ];
 }
 
+/** A word on the same line that is neither an attribute nor a block may be the rest of the label. */
+function isFollowedByUnknownWord({ block: { span }, declaration }: BlockAt, parent: BlockAt | undefined): boolean {
+  const nextWord = span.end + declaration.text.slice(span.end).search(/[^ \t]|$/);
+  if (nextWord === span.end) return false;
+  const next = parent?.block.items.find((item) => item.span.start === nextWord);
+  if (next?.kind === 'block' && !isWordForBlock(next.keyword.text)) return true;
+  return declaration.problems.some((problem) => problem.span.start === nextWord);
+}
+
 /** Returns the fixes for `witness "\\FS\Witness"` or `quorum Disk1`, which have the form of a block. */
 export function witnessMoves(cluster: Cluster, [{ block, declaration }, ...around]: Nesting): readonly Fix[] {
   const { label, span } = block;
-  if (!label || block.items.length > 0) return [];
-  // A word that cannot be read after the label may be the rest of the value.
-  const nextWord = span.end + declaration.text.slice(span.end).search(/[^ \t]|$/);
-  if (nextWord > span.end && declaration.problems.some((problem) => problem.span.start === nextWord)) return [];
+  if (!label || block.items.length > 0 || isFollowedByUnknownWord({ block, declaration }, around[0])) return [];
   const value: Value = { kind: label.quoted ? 'string' : 'name', text: label.text, span: label.span };
   const misplaced = asQuorumAttribute(declaration, span, value);
   const [parent, ...outer] = around;
