@@ -1,5 +1,6 @@
-import { describe, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { edited } from '../support/infrastructure';
+import { runOf } from '../support/result';
 import { checkCase, machineOn, sql, stretched, type Case } from './infrastructure-designs';
 
 const cut = '0s disconnect site East from site West';
@@ -147,4 +148,20 @@ const cases: readonly Case[] = [
 
 describe('the link between sites', () => {
   it.each(cases)('$says', checkCase);
+});
+
+it('the shares of a scale-out file server are lost with the last node that reaches their volume', () => {
+  const design = String.raw`cluster C { version = "2012R2"  same_subnet_threshold = 60  quorum { witness = "\\FILES\Witness" } }
+site East
+site West
+node E1 { memory = 32GB  site = East }
+node E2 { memory = 32GB  site = East }
+node W1 { memory = 32GB  site = West }
+storage SAN { site = West  path_timeout = 5s }
+disk CSV { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
+group SOFS { owner = E1  file_server Shares { scale_out = true } }
+group VM { owner = W1  virtual_machine VM { memory = 1GB  vhd "\\SOFS\VMs\vm.vhdx" } }`;
+  const [, { events }] = runOf(design, `at ${cut}`);
+  const loss = events.find(({ code }) => code === 'shares_changed');
+  expect(events.find(({ id }) => id === loss?.cause)?.subject).toMatchObject({ kind: 'node', name: 'W1' });
 });

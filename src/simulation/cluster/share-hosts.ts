@@ -60,7 +60,9 @@ function lastEventOf(engine: Engine, host: ShareHost): number | null {
   const machine = cluster.virtualMachines.get(memberWith(engine, host)?.toLowerCase() ?? host.key);
   const volumes = scaleOutRoleOf(engine, host)?.volumes.map(({ provider }) => provider) ?? [];
   const names = [host, machine, cluster.groups.get(machine?.group), ...volumes].map((one) => one?.name);
-  return recorder.log.lastAbout(({ name }) => names.includes(name));
+  const ownEvent = recorder.log.lastAbout(({ name }) => names.includes(name));
+  // Volumes are also lost when the last node with a path to them leaves.
+  return ownEvent ?? (volumes.length > 0 ? recorder.log.lastAbout(({ kind }) => kind === 'node') : null);
 }
 
 function reportShares(engine: Engine, host: ShareHost, cause: number | null, what: string, isLost: boolean): void {
