@@ -8,7 +8,7 @@ import { clusterOf } from '../../support/design';
 const design = String.raw`cluster C { version = "2022"  quorum { witness = "account" } }
 defaults { node { memory = 64GB  mtbf = 200d }  virtual_machine { memory = 4GB  offline_action = turn_off } }
 node H1  node H2  node H3  node H4
-storage SAN { mtbf = 200d }
+storage SAN { mtbf = 200d  path_timeout = 1s }
 storage Other
 disk D1 { storage = SAN  volume "F:" }
 disk D2 { storage = SAN  volume "G:" }

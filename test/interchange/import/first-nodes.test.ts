@@ -20,7 +20,7 @@ function hardwareIn(text: string): object {
 
 it.each([
   ['pool', '2', '192GB'],
-  ['pool', '3', '64GB'],
+  ['pool', '3', '96GB'],
   ['san', '3', '64GB'],
 ])('a chosen row builds what import builds: a %s with %s nodes', async (storage, count, memory) => {
   const command = ['import', '-', '--storage', storage];
