@@ -63,6 +63,9 @@ export const eventCodes = [
   'converging',
   'converged',
   'paths_changed',
+  /** The nodes wait for a storage that has failed, until their `path_timeout` ends. */
+  'io_held',
+  'io_failed',
   'shares_changed',
   'volumes_changed',
   'follows_volume',

@@ -1,4 +1,5 @@
 /** The times and limits of the simulation, and how events name its assumptions. */
+import type { EventCode } from '../run/event-codes';
 import type { Choice, TraceEvent } from '../run/trace';
 import { assumptionRules } from './assumptions';
 
@@ -115,6 +116,14 @@ export const ruleDetails: Readonly<Record<RuleId, { readonly rule: RuleId }>> = 
   (Object.keys(assumptionRules) as RuleId[]).map((rule) => [rule, { rule }]),
 ) as Record<RuleId, { readonly rule: RuleId }>;
 
+/** Events whose code implies a rule. They have no `details`, because scripts for `fail storage` expect votes there. */
+const rulesByCode: Readonly<Partial<Record<EventCode, RuleId>>> = { io_held: 'held-io', io_failed: 'held-io' };
+
+/** Returns the id of the assumption that decided an event, if one did. */
+export function ruleOfEvent({ code, details }: Pick<TraceEvent, 'code' | 'details'>): string | undefined {
+  return details?.rule ?? rulesByCode[code];
+}
+
 /** An assumption that events relied on. `page` is its section in the manual: `assumptions.md#placement`. */
 export interface Assumption {
   readonly text: string;
@@ -123,10 +132,10 @@ export interface Assumption {
 
 /** Returns the assumptions that events and choices name, each once, in the order of the manual. Time: linear in the events. */
 export function assumptionsIn(
-  events: readonly Pick<TraceEvent, 'details'>[],
+  events: readonly Pick<TraceEvent, 'code' | 'details'>[],
   choices: readonly Choice[] = [],
 ): readonly Assumption[] {
-  const named = new Set([...events.map(({ details }) => details?.rule), ...choices.map(({ rule }) => rule)]);
+  const named = new Set([...events.map(ruleOfEvent), ...choices.map(({ rule }) => rule)]);
   return Object.entries(assumptionRules)
     .filter(([id]) => named.has(id))
     .map(([, { text, section }]) => ({

@@ -163,7 +163,7 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
     const { clustered, storage } = cluster.disks.get(disk.toLowerCase())?.values ?? {};
     const isDisconnected = run.input.actions.some(({ text }) => text.endsWith(`from storage "${storage?.name ?? ''}"`));
     const hasOtherPaths = run.events.some(
-      ({ code, subject }) => code === 'paths_changed' && subject.name === storage?.name,
+      ({ code, subject }) => ['paths_changed', 'io_held'].includes(code) && subject.name === storage?.name,
     );
     const ofOwner = `disconnect node "${String(end.get('group', role, 'owner'))}" from storage "${storage?.name ?? ''}"`;
     return clustered === false ? isDisconnected || hasOtherPaths : timesOf(ofOwner).length > 0;

@@ -23,7 +23,9 @@ describe('docs/assumptions.md', () => {
     'explains %s in the section that a result links to',
     (rule, { text, section }) => {
       const anchor = section.toLowerCase().replaceAll(' ', '-');
-      expect(assumptionsIn([{ details: { rule } }])).toEqual([{ text, page: `assumptions.md#${anchor}` }]);
+      expect(assumptionsIn([{ code: 'state_changed', details: { rule } }])).toEqual([
+        { text, page: `assumptions.md#${anchor}` },
+      ]);
       const begin = page.indexOf(`## ${section}\n`);
       const next = headings[headings.indexOf(section) + 1];
       expect(page.slice(begin, next === undefined ? page.length : page.indexOf(`## ${next}\n`))).toContain(text);
@@ -37,7 +39,10 @@ describe('assumptions of a run', () => {
     ['one, however often it is used', ['next-by-number', undefined, 'next-by-number'], 1],
     ['an id that a saved run has and this release does not', ['no-such-rule'], 0],
   ])('%s', (_, used, count) => {
-    const events = used.map((rule) => ({ details: rule === undefined ? undefined : { rule } }));
+    const events = used.map((rule) => ({
+      code: 'state_changed' as const,
+      details: rule === undefined ? undefined : { rule },
+    }));
     expect(assumptionsIn(events)).toHaveLength(count);
   });
 });

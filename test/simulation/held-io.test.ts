@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { inputOfScenario } from '../../src/run/input';
 import type { Run } from '../../src/run/trace';
+import { assumptionRules } from '../../src/simulation/assumptions';
+import { assumptionsIn } from '../../src/simulation/rules';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
 import { runOf } from './support';
@@ -96,6 +98,16 @@ describe('held I/O', () => {
     ['a pool holds nothing', design('kind = storage_spaces_direct', machines), away(5), 'V 0-5, W 0-5'],
   ])('%s', (_, text, actions, expected) => {
     expect(outagesIn(runOf(clusterOf(text), actions.split('; ')))).toBe(expected);
+  });
+
+  it('names its assumption for a failed storage, but adds no details to the events', () => {
+    const { events } = runOf(clusterOf(design(patient, machines)), ['0s fail storage SAN']);
+    const waits = events.filter(({ code }) => code === 'io_held' || code === 'io_failed');
+    expect(waits.map(({ time_ms, details }) => [time_ms, details])).toEqual([
+      [0, undefined],
+      [300_000, undefined],
+    ]);
+    expect(assumptionsIn(waits).map(({ text }) => text)).toEqual([assumptionRules['held-io'].text]);
   });
 
   it('wins no vote', () => {

@@ -16,7 +16,7 @@ import { historyOf } from '../../run/history';
 import { locationOfSubject } from '../../run/subjects';
 import { actionBehind, eventOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { isTemporary, type TemporaryReason } from '../../run/waits';
-import { timings, type RuleId } from '../../simulation/rules';
+import { ruleOfEvent, timings, type RuleId } from '../../simulation/rules';
 import { distinct, present } from '../../util/arrays';
 import { serviceOfMember } from '../failures/applications';
 import { lossFor, settingsBehind } from '../failures/losses';
@@ -150,7 +150,7 @@ function heartbeatSettings(period: PeriodInRun): readonly Setting[] {
 function timeoutSettings(period: PeriodInRun): readonly Setting[] {
   const { events, from_ms } = period;
   const endedBy = (rule: RuleId, some: readonly TraceEvent[]): TraceEvent | undefined =>
-    some.find(({ time_ms, details }) => time_ms > from_ms && details?.rule === rule);
+    some.find((event) => event.time_ms > from_ms && ruleOfEvent(event) === rule);
   const timeout = endedBy('held-io', events);
   if (timeout) return [settingOf(timeout.subject, 'path_timeout')];
   const names = resourcesOf(period).map(({ name }) => name);

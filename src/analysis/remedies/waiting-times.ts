@@ -86,7 +86,7 @@ function hasBriefLoss(changes: readonly TraceEvent[], timeout_ms: number): boole
 }
 
 function pathTimeoutRemedies(cluster: Cluster, { events }: Run): readonly Remedy[] {
-  const changesOfPaths = events.filter(({ code }) => code === 'paths_changed');
+  const changesOfPaths = events.filter(({ code }) => ['paths_changed', 'io_held', 'io_failed'].includes(code));
   return [...groupBy(changesOfPaths, ({ subject }) => subject.name)].flatMap(([name, changes]): readonly Remedy[] => {
     const storage = cluster.storages.get(name.toLowerCase());
     if (!storage || isPool(storage)) return [];

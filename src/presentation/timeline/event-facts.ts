@@ -3,7 +3,7 @@
 import { isClusterStop } from '../../analysis/result/quorum-loss';
 import { eventOf, type Run, type TraceEvent } from '../../run/trace';
 import type { EventCode } from '../../run/event-codes';
-import type { RuleId } from '../../simulation/rules';
+import { ruleOfEvent, type RuleId } from '../../simulation/rules';
 
 /** Each fact, with the kind of phase that it belongs to. */
 export const phaseOfFact = {
@@ -61,8 +61,8 @@ export function isOwnerChange({ kind, changes }: TraceEvent): boolean {
   return kind === 'group' && changes.some(({ property, after }) => property === 'owner' && after !== null);
 }
 
-export function reliesOn({ details }: TraceEvent, ...rules: readonly RuleId[]): boolean {
-  return rules.some((rule) => rule === details?.rule);
+export function reliesOn(event: TraceEvent, ...rules: readonly RuleId[]): boolean {
+  return rules.some((rule) => rule === ruleOfEvent(event));
 }
 
 const factsByCode: Readonly<Partial<Record<EventCode, EventFactKind>>> = {
@@ -118,8 +118,9 @@ const factOfStorage: FindFact = (event, cause) => {
   if (event.details?.unrepaired_nodes) return 'repairUnfinished';
   if (code === 'postponed') return 'rebuildPostponed';
   if (code === 'rebuilt' || code === 'repaired') return 'poolRepaired';
-  const hasHeldIo = cause?.code === 'paths_changed' && cause.time_ms < event.time_ms;
-  return hasHeldIo && reliesOn(event, 'held-io') && code === 'paths_changed' ? 'pathsTimedOut' : undefined;
+  const followsHold = cause?.code === 'paths_changed' || cause?.code === 'io_held';
+  const hasWaited = followsHold && cause.time_ms < event.time_ms;
+  return hasWaited && reliesOn(event, 'held-io') ? 'pathsTimedOut' : undefined;
 };
 
 const factOfDisk: FindFact = ({ node, to }, cause) => {

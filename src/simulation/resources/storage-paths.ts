@@ -139,13 +139,20 @@ export function holdIoOfStorage(engine: Engine, storage: Storage, cause: number)
   const timeouts = (connected.length > 0 ? connected : cluster.nodes.all).map((node) => pathTimeoutMs(node, storage));
   const timeout_ms = timeouts.length > 0 ? Math.min(...timeouts) : 0;
   const duration = formatDuration(timeout_ms);
-  const since = recordPaths(engine, storage, cause, `I/O to ${storage.name} waits up to ${duration}`, 'held-io');
+  const about = { kind: 'storage', subject: subjectOf('storage', storage.name) } as const;
+  const since = record(engine, {
+    ...about,
+    code: 'io_held',
+    cause,
+    text: `I/O to ${storage.name} waits up to ${duration}`,
+  });
   const timeout = schedule(engine, timeout_ms, { class: 'storage' }, () => {
     infrastructure.stalls.push(stallOfStorage(engine, storage.key, from_ms));
     infrastructure.lastIoTimeout_ms = engine.now;
     faults.storages.add(storage.key);
     const text = `I/O to ${storage.name} fails after ${duration} without an answer`;
-    engine.consequences.storageChanged(engine, recordPaths(engine, storage, since, text, 'held-io'), true);
+    const failure = record(engine, { ...about, code: 'io_failed', cause: since, text });
+    engine.consequences.storageChanged(engine, failure, true);
   });
   faults.storageHolds.set(storage.key, { began: since, from_ms, timeout });
   infrastructure.replicasChanged = since;
