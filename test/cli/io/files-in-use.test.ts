@@ -1,14 +1,14 @@
 /** Writes files while a virus scanner has the temporary file open. */
-import * as fs from 'node:fs';
+import fs from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import path from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import { writeFiles } from '../../../src/cli/io/write';
 import { temporaryFolder } from '../run';
 
-vi.mock('node:fs', { spy: true });
 afterEach(() => {
-  vi.resetAllMocks();
   vi.restoreAllMocks();
+  syncBuiltinESMExports();
 });
 
 const folder = temporaryFolder();
@@ -31,8 +31,10 @@ it.each([
   const file = path.join(own, 'new.ps1');
   if (old !== undefined) fs.writeFileSync(file, old);
   vi.spyOn(Atomics, 'wait').mockReturnValue('timed-out');
-  for (let count = 0; count < renames; count += 1) vi.mocked(fs.renameSync).mockImplementationOnce(refuse);
-  for (let count = 0; count < removals; count += 1) vi.mocked(fs.unlinkSync).mockImplementationOnce(refuse);
+  for (let count = 0; count < renames; count += 1) vi.spyOn(fs, 'renameSync').mockImplementationOnce(refuse);
+  for (let count = 0; count < removals; count += 1) vi.spyOn(fs, 'unlinkSync').mockImplementationOnce(refuse);
+  // Test files share their modules, so the writer may have imported these functions already.
+  syncBuiltinESMExports();
   vi.stubEnv('TMPDIR', folder);
 
   let warnings = '';
