@@ -106,6 +106,15 @@ describe.each([
   });
 });
 
+it('offers no failback between processors of different manufacturers', () => {
+  const text = shop('APP and DB', '7m', 'starts_after = [DB]')
+    .replace('node A', 'node A { processor_vendor = intel }')
+    .replace('node B', 'node B { processor_vendor = amd }');
+  expect(questionsOf(text)).toMatchObject([
+    { attribute: 'owner', advice: 'Move the roles back after each failover.', form: { offers: [] } },
+  ]);
+});
+
 it.each([
   ['enough memory', unequalNodes(96, 64, 48), []],
   ['a preferred owner without failback', unequalNodes(160, 64, 48, 'preferred_owners = [B]'), ['owner']],

@@ -15,6 +15,7 @@ import { checkDesign } from '../../../src/checks/check';
 import type { Cluster } from '../../../src/model/cluster';
 import type { AnyElement } from '../../../src/model/stated';
 import { hasLiveMigration } from '../../../src/model/workgroup';
+import type { QuestionView } from '../../../src/protocol/questions';
 import { answerEdits } from '../../../src/server/features/questions';
 import { present } from '../../../src/util/arrays';
 import { runToEnd } from '../../../src/util/slices';
@@ -211,6 +212,11 @@ const actions = {
   change: 'addMemory',
 } as const;
 
+/** If no change of the design ends a question, it only has advice. */
+function canBeAnswered({ form }: QuestionView): boolean {
+  return form.kind !== 'change' || form.offers.length > 0;
+}
+
 // The last column has the least number of designs that each law compares. Maintenance always asks for a missing host.
 describe.each([
   ['with little to spare', anyTightDesign, 60, [30, 20, 30]],
@@ -245,7 +251,7 @@ describe.each([
       const design = designOf(text);
       const today = answersOf(design.cluster);
       const { ofSurvival, ofTargets } = today;
-      for (const question of [...ofSurvival, ...ofTargets]) {
+      for (const question of [...ofSurvival, ...ofTargets].filter(canBeAnswered)) {
         const texts = present(asCounted[question.attribute] ?? changing[question.attribute]);
         const change = answerEdits(design, {
           ...question,
