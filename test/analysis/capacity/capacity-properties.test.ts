@@ -4,7 +4,8 @@ import { answerMore, answerSizing } from '../../../src/analysis/capacity/answers
 import type { NodeSize } from '../../../src/analysis/capacity/equal-nodes';
 import { extraMachines, type ExtraOwners } from '../../../src/analysis/capacity/extra-machines';
 import { smallestHostMb } from '../../../src/analysis/capacity/hosts-needed';
-import { type MissingSetting, withSettings } from '../../../src/analysis/capacity/missing-settings';
+import { withSettings } from '../../../src/analysis/capacity/missing-settings';
+import { spreadRoles } from '../../../src/analysis/capacity/placement';
 import type { Tolerance } from '../../../src/analysis/capacity/tolerance';
 import { isLoadKnown } from '../../../src/analysis/capacity/uncounted';
 import { possibleFaults } from '../../../src/analysis/failures/faults';
@@ -43,8 +44,7 @@ function passesVerify(cluster: Cluster, { failures, kinds }: Tolerance): boolean
 }
 
 /** Expects that `verify` passes, and that plain runs survive each single failure, at once and hours later. */
-function expectSurvival(text: string, tolerance: Tolerance, corrections?: readonly MissingSetting[]): void {
-  const cluster = withSettings(clusterOf(text), corrections);
+function expectSurvival(text: string, tolerance: Tolerance, cluster = clusterOf(text)): void {
   expect(passesVerify(cluster, tolerance), text).toBe(true);
   const oracle = new Oracle(cluster);
   expect(
@@ -129,7 +129,8 @@ describe('capacity', () => {
         )) {
           const built = withEqualNodes(text, hosts.count ?? 0, { ...hosts.node, memory: memoryMb * sizeUnits.MB });
           if (built === undefined) continue;
-          expectSurvival(built, hosts, hosts.corrections);
+          // Before 2012, the cluster does not spread the roles, so the answer includes their owners.
+          expectSurvival(built, hosts, spreadRoles(withSettings(clusterOf(built), hosts.corrections)));
           seen.built += 1;
         }
 
