@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createLimitFinder } from '../../../src/analysis/capacity/limit';
-import { findLostTargets } from '../../../src/analysis/capacity/lost-targets';
+import { findUnmetTargets } from '../../../src/analysis/capacity/missed-targets';
 import { resourceShortages } from '../../../src/analysis/capacity/resources';
 import { areNodesEnough, explainSizing, smallestPurchase } from '../../../src/analysis/capacity/sizing';
 import { demandTotalsOf, withGrownMemory } from '../../../src/analysis/capacity/totals';
@@ -77,7 +77,7 @@ function hardwareOf({ nodes, storages }: Cluster): Hardware {
   };
 }
 
-/** Tests the nodes of a design as they are written, without any search. `today` has the targets to keep. */
+/** Tests the nodes of a design as they are written, without any search. `today` has the targets to meet. */
 function passes(cluster: Cluster, today: Cluster | undefined): boolean {
   const tolerance = { failures: 1, kinds: ['node'] } as const;
   const growth = cluster.settings?.values.growth ?? 0;
@@ -87,7 +87,7 @@ function passes(cluster: Cluster, today: Cluster | undefined): boolean {
   return [unplaced, withGrownMemory(unplaced, growth)].every(
     (variant) =>
       !runToEnd(createLimitFinder(tolerance)(variant)) &&
-      (!today || runToEnd(findLostTargets(today, new FailureSimulator(variant))).length === 0),
+      (!today || runToEnd(findUnmetTargets({ today, kinds: undefined }, new FailureSimulator(variant))).length === 0),
   );
 }
 
