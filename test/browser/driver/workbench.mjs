@@ -38,6 +38,9 @@ const usualSettings = {
   'editor.autoIndent': 'none',
 };
 
+/** Auto Save writes a file even after its editor is closed, which could be while the folder is restored for the next tests. */
+const sharedSettings = { 'files.autoSave': 'off' };
+
 /** @type {Promise<{ workbench: Awaited<ReturnType<typeof startInstalledWorkbench>>, browser: import('playwright-core').Browser }> | undefined} */
 let running;
 /** Browsers of the windows that tests resize. @type {import('playwright-core').Browser[]} */
@@ -127,7 +130,9 @@ export async function openWindow({
 
 /** The window that is used in turn, as if it were new. @param {Designs} designs */
 async function takeTurn(designs) {
-  if (shared === undefined) return (shared = await openWindow({ designs }));
+  if (shared === undefined) return (shared = await openWindow({ designs, settings: sharedSettings }));
+  // All windows of a server have the settings of the one that was opened last.
+  (await running)?.workbench.server.configure({ ...usualSettings, ...sharedSettings, [workspaceTrust]: false });
   await tidy(shared.page);
   await setTheme(shared.page, 'light');
   fill(shared.folder, designs);
