@@ -4,45 +4,22 @@ import { isOtherRole, type VirtualMachine } from '../model/elements';
 import type { MissingCopies } from '../model/needs/data';
 import { shouldRun } from '../model/owners';
 import { append } from '../util/arrays';
-import { memoize } from '../util/memoize';
 import type { EventLog } from './event-log';
+import { backdate, withIoOutages, withIoWaits, type RunWithStalls } from './stalls';
 import { propertyIndex, type ClusterState } from './state';
 import { createTable } from './subject-table';
 import { roleState } from './subjects';
 import { subjectKey, subjectOf, type Outage, type Run, type StateValue, type Subject, type SubjectKind } from './trace';
-import type { Reason, Wait, WaitLog } from './waits';
-
-/** A period in which requests got no answer, before the cluster reacted. An outage that begins in it counts from its start. */
-export interface Stall {
-  subjects: readonly Subject[];
-  readonly from_ms: number;
-  to_ms: number;
-  /** Set if each of the subjects waits for I/O. */
-  io?: IoWait;
-}
-
-/** The events in which a wait for I/O began and ended, and its reason. */
-interface IoWait {
-  readonly began: number;
-  readonly ended: number | null;
-  readonly reason: Reason;
-}
-
-export type IoStall = Required<Stall>;
-
-/** A longer wait for I/O is an outage, even if nothing fails. This is `TimeOutValue` of a disk in Windows, and `SessTimeout` of SMB. */
-export const toleratedIoWait_ms = 60_000;
+import type { Wait, WaitLog } from './waits';
 
 /** A run from the state before the first event to its end. */
-export interface RunRecord extends Pick<Run, 'repeatsFrom_ms'> {
+export interface RunRecord extends RunWithStalls, Pick<Run, 'repeatsFrom_ms'> {
   readonly cluster: Cluster;
   readonly log: EventLog;
   readonly initial: ClusterState;
-  readonly stalls: readonly Stall[];
   readonly waits: WaitLog;
   /** At the end of the run. */
   readonly missingCopies?: MissingCopies;
-  readonly end_ms: number;
 }
 
 export function shouldServe(cluster: Cluster, machine: VirtualMachine | undefined): boolean {
@@ -93,62 +70,6 @@ export function gapsAtStart(cluster: Cluster, initial: ClusterState): readonly S
   return gaps;
 }
 
-/** Returns a function that moves the start of an outage back to that of the stall in which it begins, and of those that lead to it. */
-const backdaterOf = memoize(({ stalls }: RunRecord): ((subject: Subject, time_ms: number) => number) => {
-  if (stalls.length === 0) return (_, time_ms) => time_ms;
-  const bySubject = createTable((): Stall[] => []);
-  const latestFirst = stalls.toSorted((left, right) => right.from_ms - left.from_ms);
-  for (const stall of latestFirst) for (const subject of stall.subjects) bySubject.of(subject).push(stall);
-  return (subject, time_ms) =>
-    bySubject
-      .of(subject)
-      .reduce((first, { from_ms, to_ms }) => (first <= to_ms ? Math.min(first, from_ms) : first), time_ms);
-});
-
-/** Adds the outages of subjects that stayed online, and waited too long for I/O. */
-function withIoOutages(
-  run: RunRecord,
-  outages: readonly Outage[],
-  isWanted: (subject: Subject) => boolean,
-): readonly Outage[] {
-  const stalls = run.stalls.filter((stall): stall is IoStall => stall.io !== undefined);
-  if (stalls.length === 0) return outages;
-  const all = [...outages];
-  const bySubject = createTable((): Outage[] => []);
-  for (const outage of outages) bySubject.of(outage.subject).push(outage);
-  // A stall that continues another one covers both.
-  for (const stall of stalls.sort((left, right) => right.from_ms - left.from_ms))
-    for (const subject of stall.subjects.filter(isWanted)) {
-      const outage = outageOfStall(run, stall, subject, bySubject.of(subject));
-      if (!outage) continue;
-      bySubject.of(subject).push(outage);
-      all.push(outage);
-    }
-  return all.sort((left, right) => left.from_ms - right.from_ms);
-}
-
-/** Returns the part of a stall that the other outages of a subject leave, if that is long enough to be an outage. */
-function outageOfStall(
-  run: RunRecord,
-  stall: IoStall,
-  subject: Subject,
-  others: readonly Outage[],
-): Outage | undefined {
-  const earlierEnds = others.filter(({ from_ms }) => from_ms < stall.to_ms).map(({ to_ms }) => to_ms ?? Infinity);
-  const from_ms = Math.max(backdaterOf(run)(subject, stall.from_ms), ...earlierEnds);
-  if (Math.min(stall.to_ms, run.end_ms) - from_ms <= toleratedIoWait_ms) return undefined;
-  const { began, ended, reason } = stall.io;
-  return {
-    subject: subjectOf(subject.kind, subject.name),
-    from_ms,
-    to_ms: ended === null ? null : stall.to_ms,
-    reason: 'disk',
-    began,
-    ended,
-    waits: [{ ...reason, from_ms }],
-  };
-}
-
 /** An outage while it is collected. `order` is how many had begun before. */
 interface Period {
   readonly subject: Subject;
@@ -183,7 +104,6 @@ function hasOutages(cluster: Cluster, { kind, name }: Subject): boolean {
 export function outagesOf(run: RunRecord): readonly Outage[] {
   const { cluster, log, initial } = run;
   const bySubject = createTable((subject): Watched => ({ subject, state: null, reachable: null, latest: undefined }));
-  const backdate = backdaterOf(run);
   const all: Period[] = [];
   const begin = (watched: Watched, began: number | null, from_ms: number, isCutOff: boolean): void => {
     watched.latest = {
@@ -218,14 +138,18 @@ export function outagesOf(run: RunRecord): readonly Outage[] {
     const { latest } = watched;
     const time_ms = log.timeOf(id);
     if (isAvailable(after)) {
-      if (latest?.to_ms === null) [latest.to_ms, latest.ended] = [time_ms, id];
+      if (latest?.to_ms !== null) return;
+      // A scale-out file server has lost its owner, and the other nodes keep serving.
+      const keptServing = !isState && !latest.isCutOff && latest.began !== null && log.timeOf(latest.began) === time_ms;
+      [latest.to_ms, latest.ended] = [keptServing ? latest.from_ms : time_ms, id];
     } else if (!isAvailable(before)) {
       // Clients could not reach it, and then it stopped.
       if (latest?.to_ms === null && before === 'cut_off') latest.isCutOff = false;
     } else if (!isState && latest?.to_ms === time_ms) {
       // A role has come online where clients cannot use it.
       latest.to_ms = latest.ended = null;
-    } else begin(watched, id, Math.max(backdate(watched.subject, time_ms), latest?.to_ms ?? 0), after === 'cut_off');
+    } else
+      begin(watched, id, Math.max(backdate(run, watched.subject, time_ms), latest?.to_ms ?? 0), after === 'cut_off');
   });
   const recorded = all
     .filter(({ from_ms, to_ms }) => to_ms !== from_ms)
@@ -297,7 +221,6 @@ export function gapsOf<S extends Subject>(
   if (subjects.length === 0) return [];
   const gaps: { -readonly [K in keyof Outage]: Outage[K] }[] = [];
   const latest = new Map<S, (typeof gaps)[number]>();
-  const backdate = backdaterOf(run);
   const stateAt = run.log.replay(run.initial);
   const hasChanged = (state: ClusterState, element: S): boolean =>
     serves(state, element) === (latest.get(element)?.to_ms === null);
@@ -308,7 +231,7 @@ export function gapsOf<S extends Subject>(
       return;
     }
     const subject = subjectOf(element.kind, element.name);
-    const from_ms = Math.max(backdate(subject, time_ms), last?.to_ms ?? 0);
+    const from_ms = Math.max(backdate(run, subject, time_ms), last?.to_ms ?? 0);
     const gap = { subject, from_ms, to_ms: null, began: step === 0 ? null : step, ended: null, waits: [] };
     gaps.push(gap);
     latest.set(element, gap);
@@ -336,9 +259,11 @@ export function gapsOf<S extends Subject>(
 const storageReasons: ReadonlySet<Wait['why']> = new Set<Wait['why']>(['disk', 'takeover', 'no_replica']);
 
 /** An outage that counts from the start of a stall has waited for an answer until its first event. */
-function waitsIn({ log, waits }: RunRecord, { subject, from_ms, to_ms, began }: Period): readonly Wait[] {
+function waitsIn(run: RunRecord, period: Period): readonly Wait[] {
+  const { log, waits } = run;
+  const { subject, from_ms, to_ms, began } = period;
   const began_ms = began === null ? 0 : log.timeOf(began);
-  const recorded = waits.between(log.numberOf(subject), began_ms, to_ms);
+  const recorded = withIoWaits(run, period, waits.between(log.numberOf(subject), began_ms, to_ms));
   return from_ms < began_ms ? [{ why: 'held_io', from_ms }, ...recorded] : recorded;
 }
 

@@ -95,9 +95,100 @@ describe('held I/O', () => {
       'V 0-105',
     ],
     ['on the share of a waiting virtual machine', design(patient, behindShare), away(90), 'V 0-90, W 0-90'],
+    [
+      'a scale-out file server only loses its owner',
+      design(patient, 'group Shares { owner = A  file_server SOFS { scale_out = true } }'),
+      `${onePath(50)}; 1s fail node A`,
+      '',
+    ],
+    [
+      'an NLB cluster waits with members that no health check has missed',
+      design(
+        '',
+        balanced.replaceAll('4GB', '4GB  looks_alive_poll_interval = 10m  is_alive_poll_interval = 10m'),
+      ).replace('2022', '2012R2'),
+      away(70),
+      'V 0-70, W 0-70, Web 0-70',
+    ],
     ['a pool holds nothing', design('kind = storage_spaces_direct', machines), away(5), 'V 0-5, W 0-5'],
   ])('%s', (_, text, actions, expected) => {
     expect(outagesIn(runOf(clusterOf(text), actions.split('; ')))).toBe(expected);
+  });
+
+  const brief = 'kind = iscsi  networks = [iSCSI]';
+  const script =
+    'group F { owner = A  generic_script Run { script_file_path = "C:\\ClusterStorage\\Volume1\\a.vbs" } }';
+  const alone = machine('V', 'A');
+  const slowBoot = alone.replace('memory = 4GB', 'memory = 4GB  boot_time = 2m');
+  const hostsWorkload = alone.replace('memory = 4GB', 'memory = 4GB  workload Shop { online_time = 100s }');
+
+  it.each<readonly [string, string, string, string]>([
+    ['a role starts once its storage answers', design(patient, script), `${away(85)}; 1s fail node A`, 'F 0-87'],
+    ['also after a short wait', design(brief, script), `${away(58)}; 1s fail node A`, 'F 0-60'],
+    ['a disk comes online then', design(brief, database()), `${away(58)}; 1s fail node A`, 'SQL 0-61'],
+    [
+      'unless it has timed out for good',
+      design(brief, database('pending_timeout = 20s  restart_action = none')),
+      `${away(58)}; 1s fail node A`,
+      'SQL 0-',
+    ],
+    ['a virtual machine boots then', design(brief, slowBoot), `${away(58)}; 1s crash virtual_machine V`, 'V 0-198'],
+    [
+      'a boot is suspended',
+      design(brief, slowBoot),
+      '0s crash virtual_machine V; 30s fail storage SAN; 70s repair storage SAN',
+      'V 0-180.5',
+    ],
+    [
+      'so is a workload',
+      design(brief, hostsWorkload),
+      '0s crash virtual_machine V; 90s fail storage SAN; 130s repair storage SAN',
+      'Shop 0-220.5, V 0-80.5',
+    ],
+    [
+      'and a start outside any group',
+      design(brief, local),
+      `${away(58)}; 1s crash virtual_machine V; 2s start virtual_machine V`,
+      'V 0-138',
+    ],
+    [
+      'a start waits for the redirection',
+      design(brief, slowBoot),
+      `${onePath(900)}; 1s crash virtual_machine V`,
+      'V 0-200',
+    ],
+    [
+      'and for the storage of a guest',
+      design('', guests),
+      `${away(85, 'storage Other')}; 1s crash virtual_machine V`,
+      'G 0-86, SQL 0-86, V 1-81.5',
+    ],
+    ['another node with a path starts it', design(patient, script), `${onePath(900)}; 1s fail node A`, 'F 0-29'],
+    [
+      'a role does not leave without its storage',
+      design(patient, database()),
+      `${onePath(50)}; 1s move group SQL to B`,
+      'SQL 0-56',
+    ],
+    ['not even live', design(patient, alone), `${onePath(90)}; 1s move group V to B live`, 'V 0-90'],
+    [
+      'a paused one resumes without it',
+      design(brief, alone),
+      `${away(58)}; 1s isolate node A; 30s rejoin node A`,
+      'V 0-58',
+    ],
+  ])('%s', (_, text, actions, expected) => {
+    expect(outagesIn(runOf(clusterOf(text), actions.split('; ')))).toBe(expected);
+  });
+
+  it('is the reason of an outage while a start is suspended', () => {
+    const actions = ['0s crash virtual_machine V', '30s fail storage SAN', '70s repair storage SAN'];
+    const [outage] = runOf(clusterOf(design(brief, slowBoot)), actions).outages;
+    expect(outage?.waits.map(({ why, from_ms }) => `${why} ${from_ms / 1000}`)).toEqual([
+      'starting 0',
+      'disk 30',
+      'starting 70',
+    ]);
   });
 
   it('names its assumption for a failed storage, but adds no details to the events', () => {

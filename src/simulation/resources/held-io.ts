@@ -1,13 +1,15 @@
-/** Which services wait while I/O to a storage is held. They stay online, so no state shows that; their stalls do. */
-import type { Storage } from '../../model/elements';
+/**
+ * Which services wait while I/O to a storage is held. They keep their state, so only their stalls show that. Their starts,
+ * stops and live migrations are suspended.
+ */
 import { isShareHost, providersOf, wholeStoragesOf } from '../../model/needs/storage';
 import { shouldRun } from '../../model/owners';
-import { toleratedIoWait_ms, type Stall } from '../../run/outages';
 import { subjectKey, subjectOf, type Subject } from '../../run/trace';
-import { allProvidersOf } from '../questions/groups';
+import { allProvidersOf, isActive } from '../questions/groups';
 import { hostOf, isUp } from '../questions/nodes';
 import { describeDisk, hasPathTo, isStorageSilent, pathKey } from '../questions/storage';
 import type { Engine, GuestRun, NlbRun } from '../state/engine';
+import type { Task } from '../state/planning';
 import type { GroupRun, MachineRun, NodeRun, ResourceRun } from '../state/records';
 import type { DiskPart } from '../structure/structure';
 
@@ -16,38 +18,26 @@ interface WaitingService {
   readonly disk: DiskPart;
 }
 
-/** I/O that is held since the event `began`. `key` is that of a path, or of a storage that has failed. */
-interface Hold {
-  readonly key: string;
-  readonly storage: Storage;
-  readonly began: number;
+/** Returns the keys of the failed storages and of the lost paths for which I/O is held. */
+function currentHolds(host: Engine): ReadonlySet<string> {
+  const { faults, infrastructure } = host;
+  const storages = [...faults.storageHolds.keys()].filter((key) => isStorageSilent(host, key));
+  const paths = [...infrastructure.heldPaths.keys()].filter((key) => !faults.paths.has(key));
+  return new Set([...storages, ...paths]);
 }
 
-function currentHolds(host: Engine): readonly Hold[] {
-  const { cluster, faults, infrastructure, nodeList } = host;
-  const holds: Hold[] = [];
-  for (const storage of cluster.storages.all) {
-    const failure = faults.storageHolds.get(storage.key);
-    if (failure && isStorageSilent(host, storage.key)) holds.push({ key: storage.key, storage, began: failure.began });
-    if (infrastructure.heldPaths.size === 0) continue;
-    for (const { node } of nodeList) {
-      const key = pathKey(node.key, storage.key);
-      const began = infrastructure.heldPaths.get(key);
-      if (began !== undefined && !faults.paths.has(key)) holds.push({ key, storage, began });
-    }
-  }
-  return holds;
-}
-
-/** The services that run now and wait for some holds, given by their keys. */
+/** The services that run, start or stop now and wait for some holds, given by their keys. */
 class WaitingServices {
   /** By `subjectKey`. */
   readonly all = new Map<string, WaitingService>();
+  /** What they have begun and cannot finish without their storage. */
+  readonly tasks = new Set<Task>();
 
   constructor(
     readonly host: Engine,
     readonly holds: ReadonlySet<string>,
   ) {
+    if (holds.size === 0) return;
     // What has its files on the share of a waiting service waits too.
     const hasShares = host.structure.infrastructure.shareHosts.length > 0;
     let known: number;
@@ -61,6 +51,10 @@ class WaitingServices {
 
   #add(subject: Subject, disk: DiskPart): void {
     this.all.set(subjectKey(subject), { subject, disk });
+  }
+
+  #addTasks(...tasks: readonly (Task | undefined)[]): void {
+    for (const task of tasks) if (task && !task.cancelled) this.tasks.add(task);
   }
 
   #diskOf({ kind, name }: Subject): DiskPart | undefined {
@@ -90,34 +84,41 @@ class WaitingServices {
   }
 
   #addMachine(machine: MachineRun | undefined, disk: DiskPart | undefined): void {
-    if (!disk || machine?.condition !== 'serving') return;
+    if (!machine || !disk) return;
     for (const { subject } of [machine, ...machine.workloads]) this.#add(subject, disk);
+    this.#addTasks(machine.booting, ...machine.workloads.map(({ starting }) => starting));
   }
 
   /** `ofMember` is the disk that the owner of a role in a guest cluster waits for. */
   #addRole(engine: Engine, group: GroupRun, node: NodeRun, ofMember?: DiskPart): void {
     for (const resource of group.resources) {
-      const disk = resource.state === 'online' ? (ofMember ?? this.#awaitedDisk(engine, resource, node)) : undefined;
+      const disk = isActive(resource) ? (ofMember ?? this.#awaitedDisk(engine, resource, node)) : undefined;
       if (!disk) continue;
       this.#add(subjectOf('group', group.subject.name), disk);
       this.#add(subjectOf('resource', resource.subject.name), disk);
-      if (resource.part.machine) this.#addMachine(engine.machines.get(resource.part.machine.key), disk);
+      this.#addTasks(resource.transition, group.live?.task);
+      const machine = resource.part.machine && engine.machines.get(resource.part.machine.key);
+      this.#addMachine(machine, disk);
+      // Clients only look for a new address after the boot.
+      if (machine?.condition === 'starting') this.#addTasks(engine.infrastructure.reconnects.get(resource));
     }
   }
 
   #addHostCluster(): void {
     const { host } = this;
     for (const group of host.groups.values()) if (group.owner?.powered) this.#addRole(host, group, group.owner);
-    for (const { run, host: node } of host.localMachines) {
+    for (const { run, host: node, active, starting, stopping } of host.localMachines) {
+      if (!active) continue;
       const disks = providersOf(host.cluster, run.machine).map((provider) => host.structure.disks.ofProvider(provider));
       const awaited = disks.find((disk) => this.#waitsFor(node, disk));
       this.#addMachine(run, awaited);
+      if (awaited) this.#addTasks(starting, stopping);
     }
   }
 
   #addGuestCluster({ guest, subject, engine, members }: GuestRun): void {
     const { host } = this;
-    const running = members.filter(({ machine }) => machine.condition === 'serving');
+    const running = members.filter(({ machine: { condition } }) => condition === 'serving' || condition === 'leaving');
     for (const { node, machine } of running) {
       const on = hostOf(host, machine);
       if (on) for (const group of node.groups) this.#addRole(engine, group, on, this.#diskOf(machine.subject));
@@ -139,54 +140,41 @@ class WaitingServices {
   }
 }
 
-/** Returns the stall of the services that have waited for a storage from a time until now. */
-export function stallOfStorage(host: Engine, storage: string, from_ms: number): Stall {
-  const { all } = new WaitingServices(host, new Set([storage]));
-  return { subjects: Array.from(all.values(), ({ subject }) => subject), from_ms, to_ms: host.now };
-}
-
 /** Returns the event of this instant that has changed a storage or its paths, or else the last event. */
 function decidingEvent({ recorder: { log }, now }: Engine): number {
   const event = log.lastAbout(({ kind }) => kind === 'storage');
   return event !== null && log.timeOf(event) === now ? event : log.length;
 }
 
-function servicesWaitingFor(host: Engine, holds: readonly Hold[]): ReadonlyMap<string, WaitingService> {
-  return new WaitingServices(host, new Set(holds.map(({ key }) => key))).all;
-}
-
-function beginStalls(host: Engine, waiting: ReadonlyMap<string, WaitingService>, began: number, from_ms: number): void {
+function beginStalls(host: Engine, waiting: ReadonlyMap<string, WaitingService>, began: number): void {
   const { ioStalls, stalls } = host.infrastructure;
   for (const [key, { subject, disk }] of waiting) {
     if (ioStalls.has(key)) continue;
     const io = { began, ended: null, reason: { why: 'disk', names: [describeDisk(disk)] } } as const;
-    const stall = { subjects: [subject], from_ms, to_ms: Infinity, io };
+    const stall = { subjects: [subject], from_ms: host.now, to_ms: Infinity, io };
     ioStalls.set(key, stall);
     stalls.push(stall);
   }
 }
 
-/** Begins and ends the stalls of services whose I/O can be held for long enough to be an outage. Called after each task. */
-export function reviewHeldIo(host: Engine): void {
-  const { heldPaths, ioStalls, lastIoTimeout_ms } = host.infrastructure;
-  if (heldPaths.size + host.faults.storageHolds.size + ioStalls.size === 0) return;
-  const { log } = host.recorder;
-  const holds = currentHolds(host);
-  if (ioStalls.size === 0) {
-    const earlier = holds.filter(({ began }) => log.timeOf(began) < host.now);
-    const isLong = holds.some(({ storage }) => (storage.values.path_timeout ?? 0) > toleratedIoWait_ms);
-    // Short holds add up if one begins during another.
-    if (earlier[0] && earlier.length < holds.length)
-      beginStalls(host, servicesWaitingFor(host, earlier), earlier[0].began, log.timeOf(earlier[0].began));
-    else if (!isLong) return;
-  }
-  const waiting = servicesWaitingFor(host, holds);
-  const event = decidingEvent(host);
+function endStalls(host: Engine, waiting: ReadonlyMap<string, WaitingService>, ended: number): void {
+  const { ioStalls, lastIoTimeout_ms } = host.infrastructure;
   for (const [key, stall] of ioStalls) {
     if (waiting.has(key)) continue;
     ioStalls.delete(key);
     stall.to_ms = host.now;
-    stall.io = { ...stall.io, ended: event, ...(lastIoTimeout_ms === host.now && { reason: { why: 'held_io' } }) };
+    stall.io = { ...stall.io, ended, ...(lastIoTimeout_ms === host.now && { reason: { why: 'held_io' } }) };
   }
-  beginStalls(host, waiting, event, host.now);
+}
+
+/** Finds the services that wait from now on. Called after each task, but only the last one of an instant counts. */
+export function reviewHeldIo(host: Engine): void {
+  const { heldPaths, ioStalls } = host.infrastructure;
+  if (heldPaths.size + host.faults.storageHolds.size + ioStalls.size === 0) return;
+  if (host.queue.peek()?.time_ms === host.now) return;
+  const { all, tasks } = new WaitingServices(host, currentHolds(host));
+  const event = decidingEvent(host);
+  endStalls(host, all, event);
+  beginStalls(host, all, event);
+  host.queue.suspend(tasks);
 }

@@ -64,6 +64,7 @@ function setState(
   const { group, state: from } = resource;
   const { recorder, now } = engine;
   cancel(resource.transition);
+  cancel(resource.pendingTimeout);
   cancel(resource.healthCheck);
   endStall(engine, resource);
   // Finished and canceled tasks are released: there are hundreds of thousands.
@@ -233,14 +234,20 @@ export function startOnline(engine: Engine, resource: ResourceRun, reason?: numb
     resource.saved = saved;
     return;
   }
-  const time = onlineTime(resource);
+  resource.transition = schedule(engine, onlineTime(resource), rankOf(resource), () =>
+    comeOnline(engine, resource, id),
+  );
+  planPendingTimeout(engine, resource, id);
+}
+
+/** Plans the end of a start or stop that has begun in the event `cause`, for the case that it takes too long. */
+function planPendingTimeout(engine: Engine, resource: ResourceRun, cause: number): void {
   const limit = resource.part.pendingLimit;
-  resource.transition = schedule(engine, Math.min(time, limit), rankOf(resource), () => {
-    if (time <= limit) comeOnline(engine, resource, id);
-    else
-      failResource(engine, resource, id, `it is still pending after ${formatDuration(limit)}`, {
-        rule: 'progress-reports',
-      });
+  if (limit === Infinity) return;
+  resource.pendingTimeout = schedule(engine, limit, rankOf(resource), () => {
+    const why = `it is still pending after ${formatDuration(limit)}`;
+    if (resource.state === 'online_pending') failResource(engine, resource, cause, why, { rule: 'progress-reports' });
+    else terminateAfterTimeout(engine, resource, cause, why);
   });
 }
 
@@ -286,7 +293,6 @@ function howItStops(resource: ResourceRun, saves: boolean, options: StopOptions)
 
 /** Begins to take an active resource offline in order; a virtual machine by its offline action. */
 export function startOffline(engine: Engine, resource: ResourceRun, options: StopOptions = {}): void {
-  const { part } = resource;
   const cause = options.cause ?? causeOfStop(resource);
   const action = offlineActionOf(resource);
   const time = options.time ?? offlineTime(resource, action);
@@ -310,21 +316,19 @@ export function startOffline(engine: Engine, resource: ResourceRun, options: Sto
     cause: last,
     text: isOffline,
   });
-  const limit = part.pendingLimit;
-  resource.transition = schedule(engine, Math.min(time, limit), rankOf(resource), () => {
+  resource.transition = schedule(engine, time, rankOf(resource), () => {
     resource.saved = saves;
     if (saves && !staysSaved) resource.savedOn = resource.group.owner;
-    if (time <= limit) end(id);
-    else terminateAfterTimeout(engine, resource, id, limit);
+    end(id);
   });
+  planPendingTimeout(engine, resource, id);
 }
 
 /**
  * Terminates a resource that does not go offline in time, which leaves it failed. It is only restarted if it should
  * be online again by then.
  */
-function terminateAfterTimeout(engine: Engine, resource: ResourceRun, cause: number, limit: number): void {
-  const why = `it is still pending after ${formatDuration(limit)}`;
+function terminateAfterTimeout(engine: Engine, resource: ResourceRun, cause: number, why: string): void {
   keepFailed(engine, resource, cause, `${resource.subject.name} is terminated on ${ownerName(resource)}: ${why}`);
   if (isToRunHere(resource) && resource.lastEvent !== null)
     engine.failures.push({ resource, cause: resource.lastEvent });

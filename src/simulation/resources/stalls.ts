@@ -60,19 +60,15 @@ export function endStall({ now }: Engine, resource: ResourceRun): void {
   resource.stall = undefined;
 }
 
-/** Ends the stall of a resource whose storage has returned in the event `cause`, before a health check has missed it. */
+/**
+ * Ends the stall of a resource whose storage has returned in the event `cause`, before a health check has missed it. All
+ * that may need the resource has waited for I/O until now.
+ */
 export function endStorageStall(engine: Engine, resource: ResourceRun, cause: number): void {
-  const { stall, group } = resource;
+  const { stall } = resource;
   if (!stall) return;
   endStall(engine, resource);
   const { log } = engine.recorder;
-  const machines = group.machines.flatMap(({ part }) => engine.machines.get(part.resource.key) ?? []);
-  const waiting = [group, ...group.resources, ...machines, ...machines.flatMap(({ workloads }) => workloads)];
   const began = countWhile(log.length, (index) => log.timeOf(index + 1) <= stall.from_ms);
-  engine.infrastructure.stalls.push({
-    subjects: waiting.map(({ subject }) => subject),
-    from_ms: stall.from_ms,
-    to_ms: stall.to_ms,
-    io: { began, ended: cause, reason: { why: 'disk' } },
-  });
+  stall.io = { began, ended: cause, reason: { why: 'disk' } };
 }

@@ -6,7 +6,7 @@ import { pathTimeoutMs, switchesOfStorage } from '../../model/cabling';
 import { formatDuration } from '../../model/duration';
 import type { Storage } from '../../model/elements';
 import { reaches } from '../../model/owners';
-import type { Stall } from '../../run/outages';
+import type { Stall } from '../../run/stalls';
 import { subjectOf } from '../../run/trace';
 import { formatList } from '../../util/text';
 import { lackSiteLink } from '../questions/links';
@@ -16,7 +16,6 @@ import { ruleDetails, type RuleId } from '../rules';
 import { record, type Engine } from '../state/engine';
 import { schedule } from '../state/planning';
 import type { LocalMachine, NodeRun, ResourceRun } from '../state/records';
-import { stallOfStorage } from './held-io';
 import { subjectsOfGroup, subjectsOfMachine } from './stalls';
 
 /** Brings `faults.paths` up to date for some nodes and a storage, and lets their users react. */
@@ -147,7 +146,6 @@ export function holdIoOfStorage(engine: Engine, storage: Storage, cause: number)
     text: `I/O to ${storage.name} waits up to ${duration}`,
   });
   const timeout = schedule(engine, timeout_ms, { class: 'storage' }, () => {
-    infrastructure.stalls.push(stallOfStorage(engine, storage.key, from_ms));
     infrastructure.lastIoTimeout_ms = engine.now;
     faults.storages.add(storage.key);
     const text = `I/O to ${storage.name} fails after ${duration} without an answer`;

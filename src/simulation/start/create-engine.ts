@@ -180,6 +180,7 @@ function resourceRun(part: ResourcePart, group: GroupRun, state: ResourceState):
     halted: false,
     lacksMemory: false,
     transition: undefined,
+    pendingTimeout: undefined,
     healthCheck: undefined,
     stall: undefined,
     retry: undefined,

@@ -2,7 +2,7 @@
 import type { Connectivity } from '../../model/cabling';
 import type { Adapter, ClusterNode, Replica, Server, Switch } from '../../model/elements';
 import type { EffectivePool } from '../../model/implied/volume';
-import type { IoStall, Stall } from '../../run/outages';
+import type { IoStall, Stall } from '../../run/stalls';
 import type { ReplicaState, Subject } from '../../run/trace';
 import type { GroupPart } from '../structure/groups';
 import type { DiskPart } from '../structure/structure';

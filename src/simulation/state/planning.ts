@@ -55,6 +55,8 @@ export interface TaskQueue {
   pending(): readonly Task[];
   /** How many tasks have been added so far. */
   planned(): number;
+  /** Suspends these tasks and resumes all others. The time of a suspended task moves with the clock. */
+  suspend(tasks: ReadonlySet<Task>): void;
 }
 
 /** Plans `run` for `delay` ms from now. */
@@ -89,7 +91,7 @@ class RankedTask implements Task {
   cancelled = false;
 
   constructor(
-    readonly time_ms: number,
+    public time_ms: number,
     { class: name, node = 0, group = 0, resource = 0 }: TaskRank,
     readonly sequence: number,
     readonly run: () => void,
@@ -150,7 +152,9 @@ function dropCancelled(heap: RankedTask[]): void {
 /** Creates an empty queue of tasks, a binary heap ordered by time and rank. */
 export function createQueue(): TaskQueue {
   const heap: RankedTask[] = [];
+  const suspended: RankedTask[] = [];
   let count = 0;
+  let now_ms = 0;
   return {
     add: (time_ms, rank, run, repetition) => {
       count += 1;
@@ -160,14 +164,25 @@ export function createQueue(): TaskQueue {
     },
     next: () => {
       dropCancelled(heap);
-      return pop(heap);
+      const task = pop(heap);
+      if (!task) return undefined;
+      for (const waiting of suspended) waiting.time_ms += task.time_ms - now_ms;
+      now_ms = task.time_ms;
+      return task;
     },
     peek: () => {
       dropCancelled(heap);
       return heap[0];
     },
-    pending: () => heap.filter((task) => !task.cancelled),
+    pending: () => heap.concat(suspended).filter((task) => !task.cancelled),
     planned: () => count,
+    suspend: (tasks) => {
+      if (tasks.size + suspended.length === 0) return;
+      for (const task of heap.splice(0).concat(suspended.splice(0))) {
+        if (tasks.has(task)) suspended.push(task);
+        else fill(heap, heap.length, task);
+      }
+    },
   };
 }
 

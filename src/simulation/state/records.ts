@@ -6,7 +6,7 @@
  * an event is its id. Times are in ms.
  */
 import type { ClusterNode, Network, VirtualMachine, Workload } from '../../model/elements';
-import type { Stall } from '../../run/outages';
+import type { Stall } from '../../run/stalls';
 import type { GroupState, Rejection, ResourceState, Subject } from '../../run/trace';
 import type { Reason } from '../../run/waits';
 import type { GroupPart, ResourcePart } from '../structure/groups';
@@ -310,6 +310,8 @@ export interface ResourceRun {
   readonly restarts: number[];
   /** Planned end of its pending state. */
   transition: Task | undefined;
+  /** Ends its pending state if that lasts too long, also while `transition` is suspended. */
+  pendingTimeout: Task | undefined;
   /** When it last came online, ms: health checks count from then. */
   onlineSince: number;
   /** It was online when it last failed. */
