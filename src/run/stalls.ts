@@ -18,6 +18,10 @@ interface IoWait {
   readonly began: number;
   readonly ended: number | null;
   readonly reason: Reason;
+  /** Whether the subject was available when the wait began. */
+  readonly wasAvailable: boolean;
+  /** Whether its I/O has failed at the end of the path timeout. */
+  readonly hasTimedOut: boolean;
 }
 
 export type IoStall = Required<Stall>;
@@ -28,7 +32,7 @@ export interface RunWithStalls {
 }
 
 /** A longer wait for I/O is an outage, even if nothing fails. This is `TimeOutValue` of a disk in Windows, and `SessTimeout` of SMB. */
-const toleratedIoWait_ms = 60_000;
+export const toleratedIoWait_ms = 60_000;
 
 function waitsForIo(stall: Stall): stall is IoStall {
   return stall.io !== undefined;
@@ -67,6 +71,11 @@ function extendOutage(outage: ExtensibleOutage, stall: IoStall): void {
   Object.assign(outage, endOf(stall));
 }
 
+/** Checks whether a wait since `from_ms` is an outage by itself. */
+function isOutage({ end_ms }: RunWithStalls, { to_ms, io }: IoStall, from_ms: number): boolean {
+  return io.wasAvailable && (io.hasTimedOut || Math.min(to_ms, end_ms) - from_ms > toleratedIoWait_ms);
+}
+
 function outageOfStall(stall: IoStall, { kind, name }: Subject, from_ms: number): Outage {
   const { began, reason } = stall.io;
   const { to_ms, ended } = endOf(stall);
@@ -94,7 +103,7 @@ export function withIoOutages(
         (outage) => outage.from_ms < stall.to_ms && from_ms <= (outage.to_ms ?? Infinity),
       );
       if (overlapping) extendOutage(overlapping, stall);
-      else if (Math.min(stall.to_ms, run.end_ms) - from_ms > toleratedIoWait_ms) {
+      else if (isOutage(run, stall, from_ms)) {
         const outage = outageOfStall(stall, subject, from_ms);
         own.push(outage);
         all.push(outage);

@@ -4,7 +4,7 @@
  *
  * After a failure of …
  * - a disk, pool or path: `storageChanged` → its resource fails at the next health check → as for a resource
- * - any other storage: `storageChanged` after a timeout; until then, `reviewHeldIo` notes the services that wait
+ * - any other storage: `storageChanged` after a timeout; until then, `reviewHeldIo` lets its users wait
  * - a CSV or file share: `storageChanged` → its virtual machines are paused, or fail before 2016
  * - a resource: `handleFailures` restarts it, or fails its group over → `advanceGroups` moves and starts the group
  * - a node: its resources stop (`failNode`) → `contactChanged` → `votesChanged` → `membershipChanged` → `advanceGroups`

@@ -42,6 +42,16 @@ disk CSV2 { storage = Other  shared_volume = true  volume "C:\\ClusterStorage\\V
 group X { owner = A  virtual_machine X {
   memory = 4GB  vhd "C:\\ClusterStorage\\Volume1\\X.vhdx"  vhd "C:\\ClusterStorage\\Volume2\\X.vhdx" } }`;
 const behindShare = `${machine('V', 'A')}\n${machine('W', 'B', '\\\\V\\VMs')}`;
+const scaleOut = 'group Shares { owner = A  file_server SOFS { scale_out = true } }';
+const rarePolls = 'looks_alive_poll_interval = 10m  is_alive_poll_interval = 10m';
+const halfOnOther = design(
+  'kind = iscsi',
+  `storage Other
+disk CSV2 { storage = Other  shared_volume = true  volume "C:\\ClusterStorage\\Volume2" }
+${machine('V', 'A')}
+${machine('W', 'B', 'C:\\ClusterStorage\\Volume2')}
+nlb_cluster Web { members = [V, W] }`,
+).replace('2022', '2012R2');
 
 function outagesIn({ outages, unlistedOutages }: Run): string {
   return [...outages, ...unlistedOutages]
@@ -76,12 +86,7 @@ describe('held I/O', () => {
     ['or none', design(patient, balanced), away(90), 'V 0-90, W 0-90, Web 0-90'],
     ['the disk of a guest cluster', design('', guests), away(90, 'storage Other'), 'G 0-90, SQL 0-90'],
     ['the owner of a guest role', design(patient, guests), onePath(90), 'G 0-90, SQL 0-90, V 0-90'],
-    [
-      'no health check comes in time',
-      design('', database('looks_alive_poll_interval = 10m  is_alive_poll_interval = 10m')),
-      away(70),
-      'SQL 0-70',
-    ],
+    ['no health check comes in time', design('', database(rarePolls)), away(70), 'SQL 0-70'],
     [
       'short waits for two storages add up',
       design('kind = iscsi', twoStorages),
@@ -95,20 +100,28 @@ describe('held I/O', () => {
       'V 0-105',
     ],
     ['on the share of a waiting virtual machine', design(patient, behindShare), away(90), 'V 0-90, W 0-90'],
-    [
-      'a scale-out file server only loses its owner',
-      design(patient, 'group Shares { owner = A  file_server SOFS { scale_out = true } }'),
-      `${onePath(50)}; 1s fail node A`,
-      '',
-    ],
+    ['a scale-out file server only loses its owner', design(patient, scaleOut), `${onePath(50)}; 1s fail node A`, ''],
     [
       'an NLB cluster waits with members that no health check has missed',
-      design(
-        '',
-        balanced.replaceAll('4GB', '4GB  looks_alive_poll_interval = 10m  is_alive_poll_interval = 10m'),
-      ).replace('2022', '2012R2'),
+      design('', balanced.replaceAll('4GB', `4GB  ${rarePolls}`)).replace('2022', '2012R2'),
       away(70),
       'V 0-70, W 0-70, Web 0-70',
+    ],
+    [
+      'its clients wait without an owner too',
+      design(patient, scaleOut),
+      `${away(120)}; 40s fail node A`,
+      'Shares 0-120',
+    ],
+    ['I/O fails, and no health check notices', design('', database()), away(22), 'SQL 0-22'],
+    ['a failed disk is not missed in time', design('', database(rarePolls)), away(70, 'disk Data'), 'SQL 0-70'],
+    ['or returns early enough', design('', database(rarePolls)), away(60, 'disk Data'), ''],
+    ['one member waits for its health check', halfOnOther, away(63), 'V 0-63'],
+    [
+      'what is off by design has no outage',
+      design(patient, machine('V', 'A').replace('owner', 'state = offline  owner')),
+      `${away(100)}; 1s online group V`,
+      '',
     ],
     ['a pool holds nothing', design('kind = storage_spaces_direct', machines), away(5), 'V 0-5, W 0-5'],
   ])('%s', (_, text, actions, expected) => {
@@ -179,6 +192,21 @@ describe('held I/O', () => {
     ],
   ])('%s', (_, text, actions, expected) => {
     expect(outagesIn(runOf(clusterOf(text), actions.split('; ')))).toBe(expected);
+  });
+
+  it.each<readonly [string, string, string, string, number]>([
+    ['a live migration waits', design(brief, alone), `${away(50)}; 1s move group V to B live`, 'migrated', 99.152],
+    [
+      'also while its machine is paused',
+      design(brief, alone),
+      `${away(200)}; 1s move group V to B live`,
+      'migrated',
+      249.152,
+    ],
+    ['a save fails with the I/O', design(brief, local), `${away(200)}; 1s save virtual_machine V`, 'turned_off', 60],
+  ])('%s', (_, text, actions, code, time_s) => {
+    const { events } = runOf(clusterOf(text), actions.split('; '));
+    expect(events.filter((event) => event.code === code).map(({ time_ms }) => time_ms / 1000)).toEqual([time_s]);
   });
 
   it('is the reason of an outage while a start is suspended', () => {

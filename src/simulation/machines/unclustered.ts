@@ -6,7 +6,7 @@ import type { EventCode } from '../../run/event-codes';
 import { describeMissingNetwork, mayLackClients, missingClientNetwork } from '../questions/networks';
 import { freeMb, isUp, uncommittedMb } from '../questions/nodes';
 import { deviceObstacle, memoryObstacle, processorsObstacle } from '../questions/obstacles';
-import { lostLocalDisk } from '../questions/storage';
+import { hasUnavailableDisk, lostLocalDisk } from '../questions/storage';
 import { reasonOfObstacle } from '../questions/waits';
 import { timings } from '../rules';
 import { record, recordRefusal, type Engine } from '../state/engine';
@@ -25,18 +25,22 @@ import {
 
 /**
  * Pauses a virtual machine outside any group while its host cannot access its disks, and resumes it afterwards. A
- * virtual machine that should have started meanwhile starts now.
+ * virtual machine that should have started meanwhile starts now. One that starts or stops is turned off.
  */
 export function followLocalStorage(engine: Engine, local: LocalMachine, cause: number | null): void {
   const { run, host, active, starting, stopping } = local;
   if (local.lacksDisk && host.powered) startLocalMachine(engine, local, cause);
-  if (!active || starting || stopping) return;
+  if (!active) return;
   const lost = lostLocalDisk(engine, local);
-  const reason = { cause, why: lost ?? 'its storage is available again' };
-  setPaused(engine, run, host, lost !== undefined, reason, (paused, why) => {
-    turnOff(engine, local, paused, why, 'turned_off');
+  const turnOffWithoutDisk = (event: number, why: string): void => {
+    turnOff(engine, local, event, why, 'turned_off');
     local.lacksDisk = true;
-  });
+  };
+  if (!starting && !stopping) {
+    const reason = { cause, why: lost ?? 'its storage is available again' };
+    setPaused(engine, run, host, lost !== undefined, reason, turnOffWithoutDisk);
+  } else if (cause !== null && hasUnavailableDisk(engine, local))
+    turnOffWithoutDisk(cause, `stops immediately: ${lost ?? ''}`);
 }
 
 /**

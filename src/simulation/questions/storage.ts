@@ -238,6 +238,12 @@ export function lostDiskOfLocal(engine: Engine, { run, host }: LocalMachine): Di
     .find((disk) => isUnavailableTo(engine, host, disk) || (!disk.isShare && !isOnlineOn(engine, host, disk)));
 }
 
+/** Checks whether that disk is unavailable, and not merely offline on the host. */
+export function hasUnavailableDisk(engine: Engine, local: LocalMachine): boolean {
+  const disk = lostDiskOfLocal(engine, local);
+  return disk !== undefined && isUnavailableTo(engine, local.host, disk);
+}
+
 /** Says which disk that is, as the end of a sentence; undefined if there is none. */
 export function lostLocalDisk(engine: Engine, local: LocalMachine): string | undefined {
   const disk = lostDiskOfLocal(engine, local);

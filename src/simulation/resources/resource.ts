@@ -69,6 +69,7 @@ function setState(
   endStall(engine, resource);
   // Finished and canceled tasks are released: there are hundreds of thousands.
   resource.transition = undefined;
+  resource.pendingTimeout = undefined;
   resource.healthCheck = undefined;
   resource.state = to;
   if (resource.part.machine) updateReservation(group);

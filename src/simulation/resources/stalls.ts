@@ -1,5 +1,4 @@
 /** Stalls: the time from a loss until the cluster detects it. An outage that follows counts from the loss. */
-import { countWhile } from '../../run/columns';
 import { subjectOf, type Subject } from '../../run/trace';
 import type { Engine } from '../state/engine';
 import type { GroupRun, MachineRun, ResourceRun } from '../state/records';
@@ -58,17 +57,4 @@ export function endStall({ now }: Engine, resource: ResourceRun): void {
   if (!resource.stall) return;
   resource.stall.to_ms = Math.min(resource.stall.to_ms, now);
   resource.stall = undefined;
-}
-
-/**
- * Ends the stall of a resource whose storage has returned in the event `cause`, before a health check has missed it. All
- * that may need the resource has waited for I/O until now.
- */
-export function endStorageStall(engine: Engine, resource: ResourceRun, cause: number): void {
-  const { stall } = resource;
-  if (!stall) return;
-  endStall(engine, resource);
-  const { log } = engine.recorder;
-  const began = countWhile(log.length, (index) => log.timeOf(index + 1) <= stall.from_ms);
-  stall.io = { began, ended: cause, reason: { why: 'disk' } };
 }

@@ -17,7 +17,7 @@ import type { ResourcePart } from '../structure/groups';
 import type { DiskPart, Structure } from '../structure/structure';
 import { atNextHealthCheck, loseDisk } from './health';
 import { comeOnline, failResource, terminate, turnOffWithoutStorage } from './resource';
-import { endStorageStall } from './stalls';
+import { endStall } from './stalls';
 
 function describeVolumes(engine: Engine, { part }: ResourceRun): string {
   return part.sharedDisks(engine.cluster).some(({ isCsv }) => isCsv) ? 'Cluster Shared Volume' : 'file share';
@@ -107,7 +107,7 @@ export function followMachineStorage(engine: Engine, resource: ResourceRun, caus
     else if (!resource.transition) comeOnline(engine, resource, changed);
   } else if (resource.part.machine && isAtLeast(engine.cluster.version, firstWithStorageResiliency)) {
     pauseWithoutStorage(engine, resource, loss, changed);
-  } else if (loss === undefined) endStorageStall(engine, resource, changed);
+  } else if (loss === undefined) endStall(engine, resource);
   else if (!isCheckedNow(engine, resource)) {
     atNextHealthCheck(engine, resource, () => {
       const left = lossOf(engine, resource);
@@ -150,7 +150,7 @@ export function checkResource(
   if (disk !== undefined && owner && isActive(resource)) {
     if (canUse(engine, owner, disk)) {
       cancel(resource.healthCheck);
-      endStorageStall(engine, resource, cause);
+      endStall(engine, resource);
     } else loseDisk(engine, resource, disk, events.get(disk.key) ?? cause);
   }
   followMachineStorage(engine, resource, cause, events);

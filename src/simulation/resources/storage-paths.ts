@@ -152,7 +152,7 @@ export function holdIoOfStorage(engine: Engine, storage: Storage, cause: number)
     const failure = record(engine, { ...about, code: 'io_failed', cause: since, text });
     engine.consequences.storageChanged(engine, failure, true);
   });
-  faults.storageHolds.set(storage.key, { began: since, from_ms, timeout });
+  faults.storageHolds.set(storage.key, { from_ms, timeout });
   infrastructure.replicasChanged = since;
 }
 

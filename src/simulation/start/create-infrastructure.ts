@@ -76,6 +76,7 @@ export function createInfrastructure(
     timedOutPaths: new Set(),
     lastIoTimeout_ms: undefined,
     stalls: [],
+    reviewedStalls: 0,
     ioStalls: new Map(),
     availabilityGroups: new Map(
       availabilityGroups.map((group) => [group, availabilityGroupRun(structure, group, ownerOf(group))]),

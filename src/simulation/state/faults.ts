@@ -9,8 +9,6 @@ interface FailedLink extends SiteLink {
 
 /** The time for which the nodes hold their I/O after a storage has failed. */
 interface StorageHold {
-  /** The event in which it began. */
-  readonly began: number;
   readonly from_ms: number;
   readonly timeout: Task;
 }

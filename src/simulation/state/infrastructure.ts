@@ -98,7 +98,9 @@ export interface InfrastructureState {
   lastIoTimeout_ms: number | undefined;
   /** Periods in which services got no answer. */
   readonly stalls: Stall[];
-  /** Those that last because I/O is held, by the keys of their subjects (resources/held-io.ts). */
+  /** How many of them there were at the end of the last instant. */
+  reviewedStalls: number;
+  /** Those that last because I/O gets no answer, by the keys of their subjects (resources/held-io.ts). */
   readonly ioStalls: Map<string, IoStall>;
 
   // Replicas (storage/replication.ts, storage/replicated-disks.ts, groups/availability-groups.ts).

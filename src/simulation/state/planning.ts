@@ -26,6 +26,7 @@ export interface TaskRank {
 
 /** A planned task. A canceled task is never run. */
 export interface Task {
+  /** Moves with the clock while the task is suspended. */
   readonly time_ms: number;
   /** Tasks are numbered from 1 as they are planned. */
   readonly sequence: number;
@@ -55,8 +56,9 @@ export interface TaskQueue {
   pending(): readonly Task[];
   /** How many tasks have been added so far. */
   planned(): number;
-  /** Suspends these tasks and resumes all others. The time of a suspended task moves with the clock. */
+  /** Suspends these tasks and resumes all others. */
   suspend(tasks: ReadonlySet<Task>): void;
+  hasSuspended(): boolean;
 }
 
 /** Plans `run` for `delay` ms from now. */
@@ -176,6 +178,7 @@ export function createQueue(): TaskQueue {
     },
     pending: () => heap.concat(suspended).filter((task) => !task.cancelled),
     planned: () => count,
+    hasSuspended: () => suspended.length > 0,
     suspend: (tasks) => {
       if (tasks.size + suspended.length === 0) return;
       for (const task of heap.splice(0).concat(suspended.splice(0))) {

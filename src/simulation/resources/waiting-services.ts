@@ -1,0 +1,187 @@
+/** Which services get no answer from their storage now: their I/O is held, or has failed and no health check has noticed that. */
+import { isShareHost, providersOf, wholeStoragesOf } from '../../model/needs/storage';
+import { shouldRun } from '../../model/owners';
+import { subjectKey, subjectOf, type Subject } from '../../run/trace';
+import { allProvidersOf, isActive } from '../questions/groups';
+import { hostOf, isUp } from '../questions/nodes';
+import { canUse, hasPathTo, isAccessible, isStorageSilent, pathKey } from '../questions/storage';
+import type { Engine, GuestRun, NlbRun } from '../state/engine';
+import type { Task } from '../state/planning';
+import type { GroupRun, MachineRun, NodeRun, ResourceRun } from '../state/records';
+import type { DiskPart } from '../structure/structure';
+
+interface AwaitedDisk {
+  readonly disk: DiskPart;
+  /** Whether I/O to it fails, instead of being held. */
+  readonly isLost: boolean;
+}
+
+export interface WaitingService extends AwaitedDisk {
+  readonly subject: Subject;
+}
+
+/** Returns the keys of the failed storages and of the lost paths for which I/O is held. */
+export function currentHolds(host: Engine): ReadonlySet<string> {
+  const { faults, infrastructure } = host;
+  const storages = [...faults.storageHolds.keys()].filter((key) => isStorageSilent(host, key));
+  const paths = [...infrastructure.heldPaths.keys()].filter((key) => !faults.paths.has(key));
+  return new Set([...storages, ...paths]);
+}
+
+/** Returns a disk that an online resource has lost, until its next health check. */
+function unnoticedLoss(engine: Engine, { stall, part, group: { owner } }: ResourceRun): AwaitedDisk | undefined {
+  if (!stall || !owner) return undefined;
+  const isLost = (disk: DiskPart): boolean => !(disk.isCsv ? isAccessible(engine, disk) : canUse(engine, owner, disk));
+  const disk = part.allDisks(engine.cluster).find(isLost);
+  return disk && { disk, isLost: true };
+}
+
+/** Checks whether a virtual machine of the group has lost its storage during the live migration. */
+function isPausedInMigration({ live, machines }: GroupRun): boolean {
+  return (
+    live !== undefined && machines.some(({ machine }) => machine?.paused && (machine.lastEvent ?? 0) > live.started)
+  );
+}
+
+/** The services that run, start or stop now, and wait for a disk. */
+export class WaitingServices {
+  /** By `subjectKey`. */
+  readonly all = new Map<string, WaitingService>();
+  /** What they have begun and cannot finish without their storage. */
+  readonly tasks = new Set<Task>();
+  readonly #holds: ReadonlySet<string>;
+
+  constructor(readonly host: Engine) {
+    this.#holds = currentHolds(host);
+    // What has its files on the share of a waiting service waits too.
+    const hasShares = host.structure.infrastructure.shareHosts.length > 0;
+    let known: number;
+    do {
+      known = this.all.size;
+      this.#addHostCluster();
+      for (const guest of host.guests.all()) this.#addGuestCluster(guest);
+    } while (hasShares && this.all.size > known);
+    for (const nlb of host.nlbClusters.all()) this.#addNlbCluster(nlb);
+  }
+
+  #add(subject: Subject, { disk, isLost }: AwaitedDisk): void {
+    const key = subjectKey(subject);
+    if (!this.all.get(key)?.isLost) this.all.set(key, { subject, disk, isLost });
+  }
+
+  #addTasks(...tasks: readonly (Task | undefined)[]): void {
+    for (const task of tasks) if (task && !task.cancelled) this.tasks.add(task);
+  }
+
+  #diskOf({ kind, name }: Subject): AwaitedDisk | undefined {
+    return this.all.get(subjectKey(subjectOf(kind, name)));
+  }
+
+  #waitsFor(node: NodeRun, { provider }: DiskPart): boolean {
+    if (!provider) return false;
+    if (isShareHost(provider)) return this.#diskOf(provider) !== undefined;
+    const { host } = this;
+    const disk = host.structure.disks.ofProvider(provider);
+    const source = host.infrastructure.replicatedDisks.get(disk.key)?.source.key;
+    const storage = disk.replica && disk.replica.key === source ? disk.replica : disk.storage;
+    if (!storage) return false;
+    const holdsIo = (user: NodeRun): boolean => this.#holds.has(pathKey(user.node.key, storage.key));
+    if (this.#holds.has(storage.key) || holdsIo(node)) return true;
+    if (!disk.isCsv || hasPathTo(host, node, storage)) return false;
+    const forwarders = host.nodeList.filter((other) => isUp(other) && hasPathTo(host, other, storage));
+    return forwarders.length > 0 && forwarders.every(holdsIo);
+  }
+
+  #heldDisk(node: NodeRun, disks: readonly DiskPart[]): AwaitedDisk | undefined {
+    const disk = disks.find((candidate) => this.#waitsFor(node, candidate));
+    return disk && { disk, isLost: false };
+  }
+
+  /** Returns a disk of the resource itself that gives no answer. `node` is the host on which it runs. */
+  #ownDisk(engine: Engine, resource: ResourceRun, node: NodeRun): AwaitedDisk | undefined {
+    const scaleOut = engine.structure.infrastructure.scaleOutRoles.find(({ part }) => part === resource.group.part);
+    return (
+      unnoticedLoss(engine, resource) ??
+      this.#heldDisk(node, resource.part.allDisks(engine.cluster)) ??
+      (scaleOut && this.#heldDisk(node, scaleOut.volumes))
+    );
+  }
+
+  #addMachine(machine: MachineRun, disk: AwaitedDisk): void {
+    for (const { subject } of [machine, ...machine.workloads]) this.#add(subject, disk);
+    this.#addTasks(machine.booting, ...machine.workloads.map(({ starting }) => starting));
+  }
+
+  #addResource(engine: Engine, resource: ResourceRun, disk: AwaitedDisk): void {
+    const { group, subject, transition, part } = resource;
+    this.#add(subjectOf('group', group.subject.name), disk);
+    this.#add(subjectOf('resource', subject.name), disk);
+    this.#addTasks(transition, group.live?.task);
+    const machine = part.machine && engine.machines.get(part.machine.key);
+    if (machine) this.#addMachine(machine, disk);
+    // Clients only look for a new address after the boot.
+    if (machine?.condition === 'starting') this.#addTasks(engine.infrastructure.reconnects.get(resource));
+  }
+
+  /** `ofMember` is the disk that the owner of a role in a guest cluster waits for. */
+  #addRole(engine: Engine, group: GroupRun, node: NodeRun, ofMember?: AwaitedDisk): void {
+    if (isPausedInMigration(group)) this.#addTasks(group.live?.task);
+    const ownDisks = group.resources.map((resource) => ofMember ?? this.#ownDisk(engine, resource, node));
+    if (ownDisks.every((disk) => disk === undefined)) return;
+    for (const resource of group.resources.filter(isActive)) {
+      const [disk] = [resource, ...allProvidersOf(resource)].flatMap(({ part }) => ownDisks[part.position] ?? []);
+      if (disk) this.#addResource(engine, resource, disk);
+    }
+  }
+
+  /** A scale-out file server also has clients without an owner. They wait if no node gets an answer from a volume. */
+  #addScaleOutRoles(engine: Engine, hosts: readonly NodeRun[]): void {
+    for (const { part, volumes } of engine.structure.infrastructure.scaleOutRoles) {
+      if (!engine.infrastructure.roleAccess.get(part)?.hasClients) continue;
+      const disk = volumes.find((volume) => hosts.length > 0 && hosts.every((node) => this.#waitsFor(node, volume)));
+      if (!disk) continue;
+      for (const resource of engine.groups.of(part).resources)
+        this.#addResource(engine, resource, { disk, isLost: false });
+    }
+  }
+
+  #addHostCluster(): void {
+    const { host } = this;
+    for (const group of host.groups.values()) if (group.owner?.powered) this.#addRole(host, group, group.owner);
+    this.#addScaleOutRoles(host, host.nodeList.filter(isUp));
+    for (const { run, host: node, active, starting, stopping } of host.localMachines) {
+      const disks = providersOf(host.cluster, run.machine).map((provider) => host.structure.disks.ofProvider(provider));
+      const disk = active && this.#heldDisk(node, disks);
+      if (!disk) continue;
+      this.#addMachine(run, disk);
+      this.#addTasks(starting, stopping);
+    }
+  }
+
+  #addGuestCluster({ guest, subject, engine, members }: GuestRun): void {
+    const { host } = this;
+    const running = members.filter(({ machine: { condition } }) => condition === 'serving' || condition === 'leaving');
+    for (const { node, machine } of running) {
+      const on = hostOf(host, machine);
+      if (on) for (const group of node.groups) this.#addRole(engine, group, on, this.#diskOf(machine.subject));
+    }
+    this.#addScaleOutRoles(
+      engine,
+      running.flatMap(({ machine }) => hostOf(host, machine) ?? []),
+    );
+    const storages = wholeStoragesOf(host.cluster, guest).map((storage) => host.structure.disks.ofProvider(storage));
+    const ofMembers = running.map(({ machine }) => {
+      const on = hostOf(host, machine);
+      return this.#diskOf(machine.subject) ?? (on && this.#heldDisk(on, storages));
+    });
+    const [ofRole] = guest.groups.filter(shouldRun).flatMap((role) => this.#diskOf(role) ?? []);
+    const disk = ofRole ?? (ofMembers.includes(undefined) ? undefined : ofMembers[0]);
+    if (disk) this.#add(subject, disk);
+  }
+
+  #addNlbCluster({ nlb, subject, hosts }: NlbRun): void {
+    const serving = hosts.filter(({ state }) => state === 'serving');
+    const disks = serving.flatMap(({ machine }) => this.#diskOf(machine.subject) ?? []);
+    if (disks[0] && serving.length - disks.length < nlb.values.minimum) this.#add(subject, disks[0]);
+  }
+}
