@@ -34,6 +34,14 @@ describe('the reasons of an outage', () => {
     ['detection, unmonitored, starting', one, '0s fail node A', 'V'],
     ['detection, quorum', one, '0s fail node A; 0s fail witness', 'V'],
     ['held_io, disk (disk CSV1)', one, '0s fail storage SAN', 'V'],
+    [
+      'held_io, failed (Data), starting',
+      hosts(
+        'disk Data { storage = SAN }\ngroup SQL { owner = A  physical_disk Data  generic_service Engine { depends_on = Data } }',
+      ),
+      '0s disconnect node A from storage SAN',
+      'SQL',
+    ],
     ['stopped', one, '0s offline group V', 'V'],
     ['failed (V)', one, '0s fail resource V permanently', 'V'],
     ['held_io, disk (disk CSV1)', one, '0s fail storage SAN; 1m fail resource V permanently', 'V'],

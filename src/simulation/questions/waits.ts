@@ -192,7 +192,11 @@ function whyFailed(engine: Engine, resource: ResourceRun, owner: NodeRun): Reaso
   const faultOnOwner = resource.brokenOn?.get(owner);
   const isLocal = why === 'no_network' || why === 'no_path' || faultOnOwner !== undefined;
   const stays = isLocal && halted === 'given_up' && part.resource.values.restart_action !== 'restart_and_fail_over';
-  if (stays && engine.nodeList.some((node) => isUp(node) && !obstacleOf(engine, resource, node)))
+  const worksElsewhere = (): boolean =>
+    engine.nodeList.some((node) => isUp(node) && !obstacleOf(engine, resource, node));
+  const restartsHere = halted !== 'given_up' && (why === 'no_network' || why === 'no_path');
+  if (restartsHere && worksElsewhere()) return { why: 'failed', names, detail: obstacle.text };
+  if (stays && worksElsewhere())
     return {
       why: 'failed',
       names,
