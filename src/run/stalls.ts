@@ -80,7 +80,8 @@ function outageOfStall(stall: IoStall, { kind, name }: Subject, from_ms: number)
   const { began, reason } = stall.io;
   const { to_ms, ended } = endOf(stall);
   const waits = [{ ...reason, from_ms }];
-  return { subject: subjectOf(kind, name), from_ms, to_ms, reason: 'disk', began, ended, waits };
+  const lacksDisk = reason.why !== 'detection';
+  return { subject: subjectOf(kind, name), from_ms, to_ms, ...(lacksDisk && { reason: 'disk' }), began, ended, waits };
 }
 
 /** Adds the time in which the wanted subjects were online but waited for I/O, if it continues an outage or is too long. */

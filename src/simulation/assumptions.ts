@@ -293,7 +293,7 @@ export const assumptionRules = {
   },
   'replica-outdated': {
     section: 'Replicas',
-    text: 'A replica becomes outdated 10 s after the primary has lost contact with it. When contact returns, the replica needs its repair_time to catch up. An outdated replica does not take over automatically. After a forced failover, an administrator is assumed to resume the other replicas at once.',
+    text: 'A replica becomes outdated 10 s after the primary has lost contact with it. If the primary is not yet sure to keep quorum, its writes wait for a synchronous replica instead, like held I/O. When contact returns, the replica needs its repair_time to catch up. An outdated replica does not take over automatically. After a forced failover, an administrator is assumed to resume the other replicas at once.',
     source: sources.failoverModes,
   },
   'replica-takeover': {

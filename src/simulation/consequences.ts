@@ -391,6 +391,7 @@ function reactInGuest(engine: Engine, guest: GuestRun): void {
   followReplicas(guest.engine);
   react(guest.engine);
   reviewRoleAccess(guest.engine);
+  if (guest.engine.lostContacts.size > 0) engine.infrastructure.hasGuestLostContact = true;
   reportAvailability(engine, guest);
   recordWaitOfGuest(engine, guest);
 }

@@ -69,7 +69,8 @@ describe('while a storage is away', () => {
         ...others.map(([time_s, action]) => `${time_s}s ${action}`),
       ];
       const run = runOf(clusterOf(design(version, timeout_s)), lines);
-      const [failure_ms, repair_ms] = [failure_s * 1000, repair_s * 1000];
+      const failure_ms = failure_s * 1000;
+      const repair_ms = repair_s * 1000;
       if (repair_s - failure_s > 60) expect(availableBetween(run, failure_ms, repair_ms)).toEqual([]);
       for (const { subject, to_ms, waits } of [...run.outages, ...run.unlistedOutages]) {
         if (to_ms !== null && to_ms > failure_ms && to_ms < repair_ms)

@@ -209,6 +209,41 @@ describe('held I/O', () => {
     expect(events.filter((event) => event.code === code).map(({ time_ms }) => time_ms / 1000)).toEqual([time_s]);
   });
 
+  const sites = (replica: string, owner = 'N1', threshold = 120): string =>
+    `cluster M { version = "2022"  cross_site_threshold = ${threshold}  quorum { witness = "cloud" } }
+site N
+site S
+defaults { node { memory = 64GB } }
+node N1 { site = N }
+node N2 { site = N }
+node S1 { site = S }
+node S2 { site = S }
+storage NS { site = N  nodes = [N1, N2] }
+storage SS { site = S  nodes = [S1, S2] }
+disk CSV1 { storage = NS  shared_volume = true  volume "C:\\ClusterStorage\\Volume1"  ${replica} }
+${machine('V', owner)}`;
+  const databases = `${sites('')}
+group Sales { owner = N1  availability_group AG { replica N1  replica S1 } }`;
+  const noLink = '0s disconnect site N from site S; 110s connect site N to site S';
+
+  it.each<readonly [string, string, string]>([
+    ['direct I/O continues', sites(''), ''],
+    ['redirected I/O waits', sites('', 'S1'), 'V 0-110'],
+    ['from the beginning', sites('', 'S1', 20), 'V 0-110'],
+    ['writes wait for a synchronous replica', sites('replica SS'), 'V 0-110'],
+    ['but not for another', sites('replica SS { mode = asynchronous }'), ''],
+    ['so do those of an availability group', databases, 'Sales 0-110'],
+  ])('without the link between sites, %s', (_, text, expected) => {
+    expect(outagesIn(runOf(clusterOf(text), noLink.split('; ')))).toBe(expected);
+  });
+
+  it('ends with the repair of its own storage', () => {
+    const actions = `${away(90)}; ${away(90, 'storage Other')}`.split('; ');
+    const { events, outages } = runOf(clusterOf(design(patient, guests)), actions);
+    const ended = outages.find(({ subject }) => subject.name === 'V')?.ended;
+    expect(events.find(({ id }) => id === ended)?.text).toBe('Storage SAN is available again');
+  });
+
   it('is the reason of an outage while a start is suspended', () => {
     const actions = ['0s crash virtual_machine V', '30s fail storage SAN', '70s repair storage SAN'];
     const [outage] = runOf(clusterOf(design(brief, slowBoot)), actions).outages;
@@ -244,6 +279,7 @@ describe('held I/O', () => {
     ['Engine online always', true],
     ['outage of Engine below 1m', false],
     ['all services serving always', false],
+    ['no outage of CSV1', false],
     ['V serving at 3m', true],
   ])('expect %s: %s', (expectation, passed) => {
     const scenario = `scenario S {\n  expect ${expectation}\n  at 0s fail storage SAN\n  at 2m repair storage SAN\n}`;

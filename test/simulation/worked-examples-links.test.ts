@@ -104,13 +104,13 @@ const cases: readonly Case[] = [
     says: 'a synchronous replica takes over if its site wins the witness',
     design: stretched,
     actions: ['0s disconnect site South from site North'],
-    outages: { ERP: [[20, 340.5]], Archive: [[20, null]] },
+    outages: { ERP: [[0, 340.5]], Archive: [[20, null]] },
   },
   {
     says: 'it does so too if every node has paths to both storages',
     design: stretched.replace(/nodes = \[.*?\]/g, ''),
     actions: ['0s disconnect site South from site North'],
-    outages: { ERP: [[20, 340.5]], Archive: [[20, null]] },
+    outages: { ERP: [[0, 340.5]], Archive: [[20, null]] },
   },
   {
     says: 'the replica in the other site falls behind',

@@ -17,7 +17,7 @@ import type { DiskPart } from '../structure/structure';
 import { lacksDomainForWitness, reachesServer } from './domain';
 import { areSitesDisconnected, losesTie } from './links';
 import { canCommunicate, reachesOutside } from './networks';
-import { isUp, membersUp, nodeOfShareHost } from './nodes';
+import { hasLostSomeContact, haveLostContact, isUp, membersUp, nodeOfShareHost } from './nodes';
 import { canUse, diskOf, isBehindFailedLink, isDiskWorking, isStorageSilent } from './storage';
 
 /** Nodes that can all communicate with each other. */
@@ -363,4 +363,12 @@ export function tallySettings(engine: Engine, { votes, present, needed }: Tally)
     { subject, property: 'present', value: present },
     { subject, property: 'needed', value: needed },
   ];
+}
+
+/** Checks whether a node is sure to keep quorum. In a partition that the witness decides, that is known only afterwards. */
+export function keepsQuorum(engine: Engine, node: NodeRun): boolean {
+  if (!hasLostSomeContact(engine, node)) return true;
+  const side = voters(engine).filter((other) => !haveLostContact(engine, node, other));
+  const { present, needed } = tallyOf(engine, side, false);
+  return present >= needed;
 }

@@ -1,11 +1,12 @@
 /** Questions about replicas: which copy may become the primary, and whether the copies of a disk work. */
 import type { Engine } from '../state/engine';
-import { mayLackData, type ReplicaRun, type ReplicatedDiskRun } from '../state/infrastructure';
+import { mayLackData, type ReplicaRun, type ReplicaSet, type ReplicatedDiskRun } from '../state/infrastructure';
 import type { GroupRun, NodeRun } from '../state/records';
 import { replicaVolumeKey } from '../structure/infrastructure';
 import type { DiskPart } from '../structure/structure';
 import { lackSiteLink } from './links';
 import { isUp } from './nodes';
+import { keepsQuorum } from './quorum';
 import { hasPathTo, lacksSource, storageState } from './storage';
 
 /**
@@ -129,4 +130,12 @@ export function awaitsReplica(engine: Engine, group: GroupRun): boolean {
   if (!part.hasReplicas || !owner) return false;
   const { replicatedDisks } = engine.infrastructure;
   return part.disks.some((disk) => replicatedDisks.get(disk.key)?.takeover && !reachesSource(engine, owner, disk));
+}
+
+/** Checks whether writes wait: a synchronous replica is out of contact, and only a primary with quorum can go on without it. */
+export function holdsWrites(engine: Engine, { replicas }: ReplicaSet, primaryNodes: readonly NodeRun[]): boolean {
+  const primary = replicas.find(({ state }) => state === 'primary');
+  const isAwaited = (replica: ReplicaRun): boolean =>
+    replica !== primary && replica.contactLost_ms !== undefined && !mayLackData(primary, replica);
+  return replicas.some(isAwaited) && primaryNodes.length > 0 && !primaryNodes.some((node) => keepsQuorum(engine, node));
 }

@@ -190,18 +190,15 @@ function whyFailed(engine: Engine, resource: ResourceRun, owner: NodeRun): Reaso
   const unconfirmed = why === 'no_network' && whyUnconfirmed(engine, group);
   if (unconfirmed) return unconfirmed;
   const faultOnOwner = resource.brokenOn?.get(owner);
-  const isLocal = why === 'no_network' || why === 'no_path' || faultOnOwner !== undefined;
-  const stays = isLocal && halted === 'given_up' && part.resource.values.restart_action !== 'restart_and_fail_over';
-  const worksElsewhere = (): boolean =>
-    engine.nodeList.some((node) => isUp(node) && !obstacleOf(engine, resource, node));
-  const restartsHere = halted !== 'given_up' && (why === 'no_network' || why === 'no_path');
-  if (restartsHere && worksElsewhere()) return { why: 'failed', names, detail: obstacle.text };
-  if (stays && worksElsewhere())
-    return {
-      why: 'failed',
-      names,
-      detail: `${obstacle.text}, and the restart_action of ${subject.name} allows no failover`,
-    };
+  const lacksConnection = why === 'no_network' || why === 'no_path';
+  const mayFailOver = part.resource.values.restart_action === 'restart_and_fail_over';
+  // Its node is to blame while it is restarted there, and afterwards if it may not leave.
+  const stays =
+    halted === 'given_up' ? !mayFailOver && (lacksConnection || faultOnOwner !== undefined) : lacksConnection;
+  if (stays && engine.nodeList.some((node) => isUp(node) && !obstacleOf(engine, resource, node))) {
+    const setting = mayFailOver ? '' : `, and the restart_action of ${subject.name} allows no failover`;
+    return { why: 'failed', names, detail: obstacle.text + setting };
+  }
   const elsewhere = halted === 'given_up' && why !== 'no_domain' ? group.unplaced : undefined;
   if (elsewhere && decisive.has(elsewhere.why) && !isBrokenOnAllOwners(engine, resource)) return elsewhere;
   if (why === 'other_processors' && resource.savedOn)

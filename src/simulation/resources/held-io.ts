@@ -6,14 +6,23 @@ import { isAvailable } from '../../run/outages';
 import { toleratedIoWait_ms } from '../../run/stalls';
 import { roleState } from '../../run/subjects';
 import type { Subject } from '../../run/trace';
+import type { Reason } from '../../run/waits';
 import { describeDisk } from '../questions/storage';
 import type { Engine } from '../state/engine';
 import { currentHolds, WaitingServices, type WaitingService } from './waiting-services';
 
-/** Returns the event of this instant that has changed a storage or its paths, or else the last event. */
-function decidingEvent({ recorder: { log }, now }: Engine): number {
-  const event = log.lastAbout(({ kind }) => kind === 'storage');
-  return event !== null && log.timeOf(event) === now ? event : log.length;
+/** Finds the event in which a wait for a storage, given by its key, begins or ends. */
+type DecidingEvent = (storage: string | undefined) => number;
+
+/** That is the last event of this instant about the storage, else about any storage, else the last one of all. */
+function decidingEvents({ recorder: { log }, now }: Engine): DecidingEvent {
+  const byStorage = new Map<string | undefined, number>();
+  for (let event = log.length; event > 0 && log.timeOf(event) === now; event -= 1) {
+    const { kind, name } = log.subjectOf(event);
+    if (kind !== 'storage') continue;
+    for (const key of [name.toLowerCase(), undefined]) if (!byStorage.has(key)) byStorage.set(key, event);
+  }
+  return (storage) => byStorage.get(storage) ?? byStorage.get(undefined) ?? log.length;
 }
 
 function isReportedAvailable({ recorder: { state } }: Engine, { kind, name }: Subject): boolean {
@@ -21,28 +30,35 @@ function isReportedAvailable({ recorder: { state } }: Engine, { kind, name }: Su
   return isAvailable(roleState(state.get(kind, name, 'state'), reachable));
 }
 
-function beginStalls(host: Engine, waiting: ReadonlyMap<string, WaitingService>, began: number): void {
+function beginStalls(host: Engine, waiting: ReadonlyMap<string, WaitingService>, eventOf: DecidingEvent): void {
   const { ioStalls, stalls } = host.infrastructure;
   for (const [key, { subject, disk }] of waiting) {
     if (ioStalls.has(key)) continue;
-    const reason = { why: 'disk', names: [describeDisk(disk)] } as const;
-    const io = { began, ended: null, reason, wasAvailable: isReportedAvailable(host, subject), hasTimedOut: false };
+    const reason: Reason = disk ? { why: 'disk', names: [describeDisk(disk)] } : { why: 'detection' };
+    const storage = disk?.storage?.key;
+    const io = {
+      began: eventOf(storage),
+      ended: null,
+      reason,
+      wasAvailable: isReportedAvailable(host, subject),
+      hasTimedOut: false,
+    };
     const stall = { subjects: [subject], from_ms: host.now, to_ms: Infinity, io };
-    ioStalls.set(key, stall);
+    ioStalls.set(key, { stall, storage });
     stalls.push(stall);
   }
 }
 
 /** Ends the stalls of services that no longer wait, and notes those whose held I/O fails now. */
-function updateStalls(host: Engine, waiting: ReadonlyMap<string, WaitingService>, event: number): void {
+function updateStalls(host: Engine, waiting: ReadonlyMap<string, WaitingService>, eventOf: DecidingEvent): void {
   const { ioStalls, lastIoTimeout_ms } = host.infrastructure;
   const isTimeout = lastIoTimeout_ms === host.now;
-  for (const [key, stall] of ioStalls) {
+  for (const [key, { stall, storage }] of ioStalls) {
     const service = waiting.get(key);
     if (!service) {
       ioStalls.delete(key);
       stall.to_ms = host.now;
-      stall.io = { ...stall.io, ended: event, ...(isTimeout && { reason: { why: 'held_io' } }) };
+      stall.io = { ...stall.io, ended: eventOf(storage), ...(isTimeout && { reason: { why: 'held_io' } }) };
     } else if (isTimeout && service.isLost) stall.io = { ...stall.io, hasTimedOut: true };
   }
 }
@@ -51,6 +67,8 @@ function updateStalls(host: Engine, waiting: ReadonlyMap<string, WaitingService>
 function needsReview(host: Engine): boolean {
   const { ioStalls, stalls, reviewedStalls } = host.infrastructure;
   if (ioStalls.size > 0 || host.queue.hasSuspended() || currentHolds(host).size > 0) return true;
+  // Redirected I/O and the writes to a replica wait for other nodes.
+  if (host.lostContacts.size > 0 || host.infrastructure.hasGuestLostContact) return true;
   return stalls.slice(reviewedStalls).some(({ from_ms, to_ms }) => to_ms - from_ms > toleratedIoWait_ms);
 }
 
@@ -59,10 +77,11 @@ export function reviewHeldIo(host: Engine): void {
   if (host.queue.peek()?.time_ms === host.now) return;
   if (needsReview(host)) {
     const { all, tasks } = new WaitingServices(host);
-    const event = decidingEvent(host);
-    updateStalls(host, all, event);
-    beginStalls(host, all, event);
+    const eventOf = decidingEvents(host);
+    updateStalls(host, all, eventOf);
+    beginStalls(host, all, eventOf);
     host.queue.suspend(tasks);
   }
+  host.infrastructure.hasGuestLostContact = false;
   host.infrastructure.reviewedStalls = host.infrastructure.stalls.length;
 }

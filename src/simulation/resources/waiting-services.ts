@@ -3,15 +3,26 @@ import { isShareHost, providersOf, wholeStoragesOf } from '../../model/needs/sto
 import { shouldRun } from '../../model/owners';
 import { subjectKey, subjectOf, type Subject } from '../../run/trace';
 import { allProvidersOf, isActive } from '../questions/groups';
-import { hostOf, isUp } from '../questions/nodes';
-import { canUse, hasPathTo, isAccessible, isStorageSilent, pathKey } from '../questions/storage';
+import { haveLostContact, hostOf, isUp } from '../questions/nodes';
+import { holdsWrites, nodesOfCopy } from '../questions/replicas';
+import {
+  canUse,
+  diskOf,
+  hasPathTo,
+  hasPathToDisk,
+  isAccessible,
+  isStorageSilent,
+  lostSharedDisk,
+  pathKey,
+} from '../questions/storage';
 import type { Engine, GuestRun, NlbRun } from '../state/engine';
 import type { Task } from '../state/planning';
 import type { GroupRun, MachineRun, NodeRun, ResourceRun } from '../state/records';
 import type { DiskPart } from '../structure/structure';
 
 interface AwaitedDisk {
-  readonly disk: DiskPart;
+  /** Undefined for the databases of an availability group. */
+  readonly disk: DiskPart | undefined;
   /** Whether I/O to it fails, instead of being held. */
   readonly isLost: boolean;
 }
@@ -36,11 +47,10 @@ function unnoticedLoss(engine: Engine, { stall, part, group: { owner } }: Resour
   return disk && { disk, isLost: true };
 }
 
-/** Checks whether a virtual machine of the group has lost its storage during the live migration. */
-function isPausedInMigration({ live, machines }: GroupRun): boolean {
-  return (
-    live !== undefined && machines.some(({ machine }) => machine?.paused && (machine.lastEvent ?? 0) > live.started)
-  );
+/** Checks whether a virtual machine of the group is paused during a live migration, and its target lacks the storage too. */
+function isPausedInMigration(engine: Engine, { live, machines }: GroupRun): boolean {
+  if (!live) return false;
+  return machines.some((resource) => resource.machine?.paused && lostSharedDisk(engine, resource, live.target));
 }
 
 /** The services that run, start or stop now, and wait for a disk. */
@@ -50,9 +60,14 @@ export class WaitingServices {
   /** What they have begun and cannot finish without their storage. */
   readonly tasks = new Set<Task>();
   readonly #holds: ReadonlySet<string>;
+  /** The keys of the replicated disks whose writes wait. */
+  readonly #heldWrites: ReadonlySet<string>;
 
   constructor(readonly host: Engine) {
     this.#holds = currentHolds(host);
+    const sets = [...host.infrastructure.replicatedDisks.values()];
+    const held = sets.filter((set) => holdsWrites(host, set, nodesOfCopy(host, set, set.source)));
+    this.#heldWrites = new Set(held.map(({ disk }) => disk.key));
     // What has its files on the share of a waiting service waits too.
     const hasShares = host.structure.infrastructure.shareHosts.length > 0;
     let known: number;
@@ -62,6 +77,7 @@ export class WaitingServices {
       for (const guest of host.guests.all()) this.#addGuestCluster(guest);
     } while (hasShares && this.all.size > known);
     for (const nlb of host.nlbClusters.all()) this.#addNlbCluster(nlb);
+    this.#addDisks();
   }
 
   #add(subject: Subject, { disk, isLost }: AwaitedDisk): void {
@@ -86,10 +102,10 @@ export class WaitingServices {
     const storage = disk.replica && disk.replica.key === source ? disk.replica : disk.storage;
     if (!storage) return false;
     const holdsIo = (user: NodeRun): boolean => this.#holds.has(pathKey(user.node.key, storage.key));
-    if (this.#holds.has(storage.key) || holdsIo(node)) return true;
+    if (this.#holds.has(storage.key) || this.#heldWrites.has(disk.key) || holdsIo(node)) return true;
     if (!disk.isCsv || hasPathTo(host, node, storage)) return false;
     const forwarders = host.nodeList.filter((other) => isUp(other) && hasPathTo(host, other, storage));
-    return forwarders.length > 0 && forwarders.every(holdsIo);
+    return forwarders.length > 0 && forwarders.every((other) => holdsIo(other) || haveLostContact(host, node, other));
   }
 
   #heldDisk(node: NodeRun, disks: readonly DiskPart[]): AwaitedDisk | undefined {
@@ -125,7 +141,7 @@ export class WaitingServices {
 
   /** `ofMember` is the disk that the owner of a role in a guest cluster waits for. */
   #addRole(engine: Engine, group: GroupRun, node: NodeRun, ofMember?: AwaitedDisk): void {
-    if (isPausedInMigration(group)) this.#addTasks(group.live?.task);
+    if (isPausedInMigration(engine, group)) this.#addTasks(group.live?.task);
     const ownDisks = group.resources.map((resource) => ofMember ?? this.#ownDisk(engine, resource, node));
     if (ownDisks.every((disk) => disk === undefined)) return;
     for (const resource of group.resources.filter(isActive)) {
@@ -145,10 +161,32 @@ export class WaitingServices {
     }
   }
 
+  #addAvailabilityGroups(engine: Engine): void {
+    for (const set of engine.infrastructure.availabilityGroups.values()) {
+      const { owner, state, subject } = engine.groups.of(set.group);
+      if (!owner || state !== 'online' || !holdsWrites(engine, set, [owner])) continue;
+      for (const { kind, name } of [subject, set.subject])
+        this.#add(subjectOf(kind, name), { disk: undefined, isLost: false });
+    }
+  }
+
+  /** A disk itself waits if it answers no node. */
+  #addDisks(): void {
+    const { host } = this;
+    const running = host.nodeList.filter(isUp);
+    for (const { key } of host.cluster.disks.all) {
+      const disk = diskOf(host, key);
+      const users = running.filter((node) => hasPathToDisk(host, node, disk));
+      if (disk.subject && users.length > 0 && users.every((node) => this.#waitsFor(node, disk)))
+        this.#add(disk.subject, { disk, isLost: false });
+    }
+  }
+
   #addHostCluster(): void {
     const { host } = this;
     for (const group of host.groups.values()) if (group.owner?.powered) this.#addRole(host, group, group.owner);
     this.#addScaleOutRoles(host, host.nodeList.filter(isUp));
+    this.#addAvailabilityGroups(host);
     for (const { run, host: node, active, starting, stopping } of host.localMachines) {
       const disks = providersOf(host.cluster, run.machine).map((provider) => host.structure.disks.ofProvider(provider));
       const disk = active && this.#heldDisk(node, disks);
@@ -169,6 +207,7 @@ export class WaitingServices {
       engine,
       running.flatMap(({ machine }) => hostOf(host, machine) ?? []),
     );
+    this.#addAvailabilityGroups(engine);
     const storages = wholeStoragesOf(host.cluster, guest).map((storage) => host.structure.disks.ofProvider(storage));
     const ofMembers = running.map(({ machine }) => {
       const on = hostOf(host, machine);

@@ -77,6 +77,7 @@ export function createInfrastructure(
     lastIoTimeout_ms: undefined,
     stalls: [],
     reviewedStalls: 0,
+    hasGuestLostContact: false,
     ioStalls: new Map(),
     availabilityGroups: new Map(
       availabilityGroups.map((group) => [group, availabilityGroupRun(structure, group, ownerOf(group))]),

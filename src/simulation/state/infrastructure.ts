@@ -100,8 +100,10 @@ export interface InfrastructureState {
   readonly stalls: Stall[];
   /** How many of them there were at the end of the last instant. */
   reviewedStalls: number;
+  /** Whether the nodes of a guest cluster that has changed in this instant lack contact with each other. */
+  hasGuestLostContact: boolean;
   /** Those that last because I/O gets no answer, by the keys of their subjects (resources/held-io.ts). */
-  readonly ioStalls: Map<string, IoStall>;
+  readonly ioStalls: Map<string, { readonly stall: IoStall; readonly storage: string | undefined }>;
 
   // Replicas (storage/replication.ts, storage/replicated-disks.ts, groups/availability-groups.ts).
   readonly availabilityGroups: ReadonlyMap<GroupPart, AvailabilityGroupRun>;

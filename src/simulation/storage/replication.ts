@@ -4,8 +4,8 @@
  */
 import { formatDuration } from '../../model/duration';
 import type { ReplicaState, TraceDetails } from '../../run/trace';
-import { hasLostSomeContact, haveLostContact, isUp } from '../questions/nodes';
-import { tallyOf, voters } from '../questions/quorum';
+import { isUp } from '../questions/nodes';
+import { keepsQuorum } from '../questions/quorum';
 import { ruleDetails, timings, type RuleId } from '../rules';
 import { record, type Engine } from '../state/engine';
 import { mayLackData, type ReplicaRun, type ReplicaSet } from '../state/infrastructure';
@@ -74,14 +74,6 @@ export function lossDetails({ now }: Engine, set: ReplicaSet, next: ReplicaRun, 
     ...(without_contact_ms ? { without_contact_ms } : {}),
     ...(without_contact_ms || outdated ? { outdated } : {}),
   };
-}
-
-/** Checks whether a node is sure to keep quorum. In a partition that the witness decides, that is known only afterwards. */
-function keepsQuorum(engine: Engine, node: NodeRun): boolean {
-  if (!hasLostSomeContact(engine, node)) return true;
-  const side = voters(engine).filter((other) => !haveLostContact(engine, node, other));
-  const { present, needed } = tallyOf(engine, side, false);
-  return present >= needed;
 }
 
 function catchUp(engine: Engine, set: ReplicaSet, replica: ReplicaRun, cause: number): void {
