@@ -277,6 +277,12 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
   },
   {
     code: 'language/not-inherited',
+    what: 'the path of a volume in defaults',
+    text: `${replicatedDesign}defaults { volume «"N:"» { } }\n`,
+    fixes: 'Remove the path',
+  },
+  {
+    code: 'language/not-inherited',
     what: 'a second block of a kind in defaults',
     text: `${replicatedDesign}defaults { rack { }  «rack» { } }\n`,
     fixes: 'Move its contents into the first rack block',

@@ -52,6 +52,7 @@ function inDefaults(bound: BoundDeclaration, cluster: Cluster, block: Block): re
     if (item.kind !== 'block') return [];
     return (
       repeatedBlock(bound, item) ?? [
+        ...pathOfVolume(declaration, item),
         ...nestedBlocks({ block, declaration }, item),
         ...ownersOfReplicas({ block: item, declaration }),
       ]
@@ -95,6 +96,19 @@ function repeatedBlock({ declaration, defaults }: BoundDeclaration, block: Block
     ignored: block.span,
     fixes: [...mergeDefaults({ block, declaration }, first), removal(declaration, block)],
   };
+}
+
+function pathOfVolume(declaration: Declaration, { keyword, label }: Block): readonly Found[] {
+  if (keyword.text !== 'volume' || !label) return [];
+  const edit = { place: { declaration, span: { start: keyword.span.end, end: label.span.end } }, newText: '' };
+  return [
+    {
+      message: 'This path has no effect: a volume block in defaults applies to all volumes.',
+      place: { declaration, span: label.span },
+      ignored: label.span,
+      fixes: [{ title: 'Remove the path', preferred: false, edits: [edit] }],
+    },
+  ];
 }
 
 /** Only attributes and the adapters of nodes are inherited. */
