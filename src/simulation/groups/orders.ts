@@ -24,6 +24,8 @@ function setWanted(engine: Engine, resource: ResourceRun, wanted: boolean, cause
   updateReservation(resource.group);
   resource.restarts.length = 0;
   resource.retries = 0;
+  // The memory and devices that were reserved for its start are free.
+  if (!wanted && resource.part.machine && !isActive(resource)) engine.retryWaitingAfter = cause;
   if (!wanted && resource.state === 'failed')
     terminate(engine, resource, cause, `${resource.subject.name} is taken offline`);
 }
@@ -46,6 +48,8 @@ function cancelWaiting(engine: Engine, group: GroupRun, cause: number): void {
 function afterOrder(engine: Engine, group: GroupRun, cause: number): void {
   group.cause = cause;
   group.tried = noNodes;
+  // Nothing starts on a node that is being stopped.
+  if (group.owner?.stopping && !group.queued && !group.move) group.stopsWithNode = true;
   engine.outsideChanges += 1;
   engine.affectedGroups.add(group);
 }
