@@ -201,7 +201,8 @@ law('the patch night is that of maintenance, and is never red', 12, 15, (text) =
   for (const { service, tone, figures } of nights) {
     const missed = plan.missedRtos.find(({ kind, name }) => kind === service.kind && name === service.name);
     if (missed) expect(figures.downtime.ms, service.name).toBe(missed.ms);
-    expect(tone, service.name).toBe(missed || !plan.isPossible ? 'amber' : 'green');
+    const staysDown = figures.downtime.ms === Infinity;
+    expect(tone, service.name).toBe(missed || staysDown || !plan.isPossible ? 'amber' : 'green');
   }
   return nights.length;
 });

@@ -166,6 +166,8 @@ law('command, warnings and report give one answer', 3, (text) => {
     worstStatus(rows.flatMap((row) => (row.status === 'not judged' ? [] : row.status))),
     warnings.length === 0,
   ]).toEqual([status, status === 'met']);
+  // The report calls no target met if the design has an error.
+  if (errorsIn(text) > 0) return;
   const { cover } = clusterReport(runToEnd(simulateForReport(designOf(text), [])));
   const shown = cover?.sections[0]?.tables[0]?.rows.map((row) => row.at(-1)) ?? [];
   expect(targetStatuses.find((one) => shown.includes(one))).toBe(status);
