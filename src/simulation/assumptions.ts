@@ -288,7 +288,7 @@ export const assumptionRules = {
   },
   'held-io': {
     section: 'Storage',
-    text: 'A node holds I/O for the path_timeout if it loses its last path to a storage, or if a storage other than a pool fails. Its starts, stops and outgoing live migrations wait too if they need the storage. I/O that continues or is redirected within 60 s is no outage by itself. Otherwise the outage counts from the failure.',
+    text: 'A node holds I/O for the path_timeout if it loses its last path to a storage, or if a storage other than a pool fails. Its starts, stops and outgoing live migrations wait too if they need the storage. I/O that continues or is redirected within 60 s is not an outage by itself. Otherwise the outage counts from the failure.',
     source: sources.multipath,
   },
   'replica-outdated': {

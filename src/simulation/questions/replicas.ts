@@ -132,7 +132,7 @@ export function awaitsReplica(engine: Engine, group: GroupRun): boolean {
   return part.disks.some((disk) => replicatedDisks.get(disk.key)?.takeover && !reachesSource(engine, owner, disk));
 }
 
-/** Checks whether writes wait: a synchronous replica is out of contact, and only a primary with quorum can go on without it. */
+/** Checks whether writes wait: a synchronous replica is out of contact, and only a primary with quorum continues without it. */
 export function holdsWrites(engine: Engine, { replicas }: ReplicaSet, primaryNodes: readonly NodeRun[]): boolean {
   const primary = replicas.find(({ state }) => state === 'primary');
   const isAwaited = (replica: ReplicaRun): boolean =>
