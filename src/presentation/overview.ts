@@ -9,6 +9,7 @@ import { targetsOfDesign } from '../analysis/targets/misses';
 import { designFailures, type DesignFailures, type SingleFault } from '../analysis/tolerance/single-faults';
 import { errorFindings } from '../checks/check';
 import { ids } from '../diagram/ids';
+import type { Losses } from '../diagram/views/losses';
 import type { Design } from '../model/design';
 import type { MachineOutages } from '../protocol/machine-table';
 import type { EarlyFaults, SingleFaultsView } from '../protocol/overview';
@@ -22,6 +23,7 @@ import { questionViews } from './questions/view';
 import { factQuestions } from './targets/offers';
 import { checkingVerdict, designVerdictRow, failureVerdicts, withAssumptionRows } from './side-bar/verdicts';
 import { assumptionsOfTargets, describeDesignErrors, leadingVerdict } from './targets/verdict';
+import { lossesOfDesign } from './tolerance/losses';
 import {
   applicationFaultRows,
   assumptionsOfFailures,
@@ -36,6 +38,7 @@ export interface SingleFaultsAnswers {
   readonly overview: SingleFaultsView;
   readonly sideBar: readonly VerdictRow[];
   readonly machines: MachineOutages['cells'];
+  readonly losses: Losses;
 }
 
 /** Up to this many services all rows are there at once, and a growing list would only flicker. */
@@ -48,6 +51,7 @@ const growth = 1.1;
 export interface EarlyAnswers {
   readonly overview?: EarlyFaults;
   readonly sideBar?: readonly VerdictRow[];
+  readonly losses?: Losses;
 }
 
 type Steps<T> = Generator<EarlyAnswers | undefined, T, undefined>;
@@ -100,6 +104,7 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
     ({ untested }) => untested === 0,
   );
   const rows = singleFaultRows(cluster, found);
+  const losses = lossesOfDesign(cluster, found.results);
   const applications = [...applicationFaultRows(cluster, found)].map(([name, own]) => ({
     id: ids.application(name),
     rows: own,
@@ -118,6 +123,7 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
   yield {
     overview: overviewWith(facts),
     sideBar: withAssumptionRows(verdictsWith([], []), assumed).map(checkingVerdict),
+    losses,
   };
   const ofTargets = yield* mapProgress(targetQuestions(simulator, targets, errors), () => undefined);
   const ofFailures = yield* mapProgress(failureQuestions(cluster, found), () => undefined);
@@ -125,5 +131,6 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
     overview: overviewWith([...questionViews(cluster, [...ofTargets, ...ofFailures]), ...facts]),
     sideBar: withAssumptionRows(verdictsWith(ofTargets, ofFailures), assumed),
     machines: yield* machineOutageCells(simulator, found),
+    losses,
   };
 }

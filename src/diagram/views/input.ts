@@ -18,6 +18,7 @@ import type { LayoutBlock } from '../layout/blocks';
 import { isHealthy } from '../paint/states';
 import type { AfterFailure } from '../preview';
 import { stateViewOf, type Owners } from '../state-view';
+import type { Losses } from './losses';
 import { missingDependencies } from './missing-dependencies';
 
 /** The run that a diagram shows a step of. */
@@ -42,6 +43,8 @@ export interface DiagramSource extends Moment {
   readonly sharedDisks?: ClusterState | undefined;
   readonly run?: DiagramRun | undefined;
   readonly findings?: readonly Finding[] | undefined;
+  /** undefined in a run, and until the single failures of this version of the design have been simulated. */
+  readonly losses?: Losses | undefined;
 }
 
 /** A source and the options, with what all views derive from them. */

@@ -78,7 +78,7 @@ export function assumptionsOfFailures(
 }
 
 /** Returns what a fault adds to the services that are down anyway. */
-function levelOf(outcome: Outcome): SingleFaultRow['outcome'] {
+export function levelOf(outcome: Outcome): SingleFaultRow['outcome'] {
   if (allDown(outcome).length > 0 || isAnyApplicationDown(outcome)) return 'staysDown';
   if (outcome.untested) return 'notTested';
   return outcome.interrupted.length > 0 || outcome.applications.some(({ isDownAnyway }) => !isDownAnyway)
@@ -123,7 +123,7 @@ function describeConcernOfFault(result: SingleFault): string {
 }
 
 /** An outcome that needs the placement after load balancing says so, because the diagram shows the placement as written. */
-function describeResult(result: SingleFault, total: number): string {
+export function describeResult(result: SingleFault, total: number): string {
   const stillDown = describeStillDown(result);
   const condition = result.continuingSite === undefined ? '' : ` (if ${result.continuingSite} keeps quorum)`;
   return `${describePlacement(result)}${outcomeRow(result, total)}${describeShortage(result)}${describeConcernOfFault(result)}${describeOutdated(result)}${stillDown && `; ${stillDown}`}${condition}`;

@@ -1,5 +1,6 @@
 /** Answers the panel's requests for the lists below a diagram. */
 
+import type { Losses } from '../../diagram/views/losses';
 import type { Design } from '../../model/design';
 import type { SingleFaultsAnswers, EarlyAnswers } from '../../presentation/overview';
 import {
@@ -40,6 +41,13 @@ export type SingleFaultsOf = (
   listeners?: EarlyListeners,
 ) => Promise<SingleFaultsAnswers | undefined>;
 
+const knownLosses = new WeakMap<Design, Losses>();
+
+/** Returns the outcomes of single faults for a diagram, if they have been simulated. It starts no simulation. */
+export function lossesOf({ original }: Analysis): Losses | undefined {
+  return knownLosses.get(original);
+}
+
 /** Single faults are simulated for one design at a time. A change of its meaning cancels the job; its answer is null then. */
 export function serveOverview({ requests, workspace, createRunner, onShutdown }: ServerContext): SingleFaultsOf {
   let job: SingleFaultsJob | undefined;
@@ -54,6 +62,7 @@ export function serveOverview({ requests, workspace, createRunner, onShutdown }:
     const onProgress: ProgressListener<'singleFaults'> = (steps) => {
       const newest = steps.reduce<EarlyAnswers>((earlier, step) => ({ ...earlier, ...step }), {});
       partial.answers = { ...partial.answers, ...newest };
+      if (newest.losses) knownLosses.set(design, newest.losses);
       report(newest, partial.listeners);
     };
     const faults = createRunner().runOnce('singleFaults', { design }, { signal: controller.signal, onProgress });
@@ -68,7 +77,9 @@ export function serveOverview({ requests, workspace, createRunner, onShutdown }:
     }
     const faults = await own.faults;
     own.isDone = true;
-    return faults === 'canceled' ? undefined : faults;
+    if (faults === 'canceled') return undefined;
+    knownLosses.set(original, faults.losses);
+    return faults;
   };
   workspace.onDidChange(({ cause }) => {
     // A finished job stays, because the next keystroke can lead back to its design.

@@ -131,18 +131,27 @@ export function createPanelFeed(
     draw();
   });
 
+  /** The cards of these views say what their failure stops. */
+  const drawLosses = (): void => {
+    const view = options()?.view;
+    if (view === 'dependencies' || view === 'network') draw();
+  };
+
   const sendSingleFaults = request('The outcomes of single failures', async ({ view }) => {
-    if ((view !== 'overview' && view !== 'dependencies') || run.run !== undefined) return;
+    if (view === 'storage' || run.run !== undefined) return;
     try {
       const answer = await server.request(singleFaultsRequest, { uri: address });
       if (answer) post({ type: 'singleFaults', ...answer });
+      drawLosses();
     } finally {
       post({ type: 'faultsEnded' });
     }
   });
 
   const partialFaults = server.on(partialFaultsNotification, ({ uri: design, ...early }) => {
-    if (design === address) post({ type: 'partialFaults', ...early });
+    if (design !== address) return;
+    post({ type: 'partialFaults', ...early });
+    if (early.verdict) drawLosses();
   });
 
   const foundRemedies = server.on(runRemediesNotification, (found) => {

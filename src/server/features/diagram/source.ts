@@ -6,6 +6,7 @@ import { hasSameMeaning } from '../../../language/meaning';
 import type { Cluster } from '../../../model/cluster';
 import { sourceAtStart, sourceInRun } from '../../../presentation/diagram-source';
 import type { Analysis } from '../../workspace/workspace';
+import { lossesOf } from '../overview';
 import type { RunningSimulation } from '../simulation/sessions';
 
 /**
@@ -13,12 +14,13 @@ import type { RunningSimulation } from '../simulation/sessions';
  * meaning, because findings are shown by their places.
  */
 export function shownSource(
-  { design, original }: Analysis,
+  analysis: Analysis,
   findings: readonly Finding[],
   running: RunningSimulation | undefined,
   startOf: (cluster: Cluster, findings: readonly Finding[]) => DiagramSource = sourceAtStart,
 ): DiagramSource {
-  if (!running) return { ...startOf(original.cluster, findings), cluster: design.cluster };
+  const { design, original } = analysis;
+  if (!running) return { ...startOf(original.cluster, findings), cluster: design.cluster, losses: lossesOf(analysis) };
   const step = running.presentation;
   const source = sourceInRun(step.design.cluster, findings, step.run, step);
   return hasSameMeaning(step.design.documents, design.documents) ? { ...source, cluster: design.cluster } : source;

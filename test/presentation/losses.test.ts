@@ -1,0 +1,51 @@
+import { describe, expect, it } from 'vitest';
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { designFailures } from '../../src/analysis/tolerance/single-faults';
+import { detailStyle } from '../../src/diagram/layout/card';
+import { textWidth } from '../../src/diagram/paint/text';
+import { minLossWidth, type Losses } from '../../src/diagram/views/losses';
+import { lossesOfDesign } from '../../src/presentation/tolerance/losses';
+import { runToEnd } from '../../src/util/slices';
+import { exampleText } from '../diagram/examples';
+import { clusterOf } from '../support/design';
+
+function lossesIn(text: string): Losses {
+  const cluster = clusterOf(text);
+  return lossesOfDesign(cluster, runToEnd(designFailures(new FailureSimulator(cluster))).results);
+}
+
+const withMail = `${exampleText('two-switches')}\napplication Post { needs = MAIL }`;
+const withoutFiles = `cluster C { quorum { witness = "cloudwitness" } }
+node A { memory = 64GB }
+node B { memory = 64GB }
+storage SAN { }
+disk CSV1 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volume1" }
+disk CSV2 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volume2" }
+group WEB { virtual_machine WEB { memory = 4GB } }
+application Shop { needs = WEB }`;
+
+describe('what a card says about its failure', () => {
+  it.each([
+    [withMail, 'disk:CSV1', 'if lost: Post, 3 VMs'],
+    [withMail, 'switch:LAN1', 'if lost: interrupts Post, 1 VM'],
+    [withMail, 'switch:SAN1', 'if lost: no outage'],
+    [withoutFiles, 'disk:CSV1', 'if lost: not tested'],
+    [exampleText('hyper-converged'), 'storage:Pool', undefined],
+  ])('is the outcome of that failure (%#)', (text, id, wording) => {
+    expect(lossesIn(text).ofElement.get(id)?.wordings[0]).toBe(wording);
+  });
+
+  it.each([withMail, withoutFiles, exampleText('guests')])('has a wording for the narrowest card (%#)', (text) => {
+    const shortest = Array.from(lossesIn(text).ofElement.values(), ({ wordings }) => wordings.at(-1) ?? '');
+    expect(shortest.filter((wording) => textWidth(wording, detailStyle) > minLossWidth)).toEqual([]);
+  });
+});
+
+describe('the single failures that keep an application down', () => {
+  it.each([
+    [withMail, 'application:Post', 'It stays down if CSV1 or Array fails.', ['disk:CSV1', 'storage:Array']],
+    [withoutFiles, 'application:Shop', 'It stays down if SAN fails; not all is tested.', ['storage:SAN']],
+  ])('are named in a sentence (%#)', (text, id, sentence, elements) => {
+    expect(lossesIn(text).ofApplication.get(id)).toEqual({ sentence, elements });
+  });
+});
