@@ -100,7 +100,7 @@ export function anchorsOf(
   if (view === 'dependencies')
     add([...cluster.applications.all, ...cluster.servers.all], ({ kind, name }) => ids[kind](name));
   if (view !== 'storage') add(cluster.networks.all, ({ name }) => ids.network(name));
-  if (view === 'overview') add(allLocations(cluster), ({ kind, name }) => ids[kind](name));
+  if (view === 'overview' || view === 'network') add(allLocations(cluster), ({ kind, name }) => ids[kind](name));
   if (view !== 'dependencies') add(cluster.nodes.all, ({ name }) => ids.node(name));
   add(cluster.storages.all, ({ name }) => ids.storage(name));
   add(view === 'network' ? [] : cluster.disks.all, ({ name, key }) => {

@@ -23,7 +23,7 @@ export interface PlacedCard extends Card, Box {
 /**
  * - `link` is a working connection, `partial` one that only some nodes have, and `broken` one that does not work.
  * - `enforced`, `implied`, `alternative` and `missing` are dependencies; `unmet` is one that keeps an application down.
- * - `failed` is a cable to something that has failed, `warned` one with a finding, and `proposed` its fix.
+ * - `bus` is a switch or network, and `failed` a connection through something that has failed.
  * - `move` leads from where something was to where it is.
  */
 export type LineStyle =
@@ -35,9 +35,8 @@ export type LineStyle =
   | 'alternative'
   | 'missing'
   | 'unmet'
+  | 'bus'
   | 'failed'
-  | 'warned'
-  | 'proposed'
   | 'move';
 
 /** A line through points, with stretches that are horizontal or vertical. */
@@ -49,8 +48,6 @@ export interface Line {
   readonly start?: 'dot' | undefined;
   readonly end?: 'arrow' | undefined;
   readonly emphasis?: Card['emphasis'];
-  /** Each stretch sideways, with the stretches before and after it, is drawn as one curve. */
-  readonly isCurved?: boolean;
 }
 
 /** Everything that has been placed. Cards are in reading order; marks belong to no card. */

@@ -12,7 +12,8 @@ import type { Effect } from '../preview';
  * - `row` and the gray `heading` are parts of a box, which draws their border.
  * - `application` has a gray heading, and a `member` is one of its rows.
  * - `ghost` is the place that something has left; `moved` is its new place.
- * - `adapter` is a small card at the edge of a node; `adapter-name` is the same without an icon.
+ * - `column` heads a column, with its icon above its name; `bus` begins the line of a switch or network.
+ * - `adapter` and the lighter `chip` are small cards without an icon; `name` is the same without a box.
  * - `pill` marks the owner of a disk; `gate` is AND or OR; `plain` and the gray `note` have no box; `link` is text that can be clicked.
  * - `tag` is a small name on another card.
  * - `line` is small text without icon and glyph: "name: detail".
@@ -35,8 +36,11 @@ export type CardStyle =
   | 'note'
   | 'link'
   | 'line'
+  | 'column'
+  | 'bus'
   | 'adapter'
-  | 'adapter-name';
+  | 'chip'
+  | 'name';
 
 /** The first `names` of the `count` elements in a merged card, and how many lines they may take. */
 export interface NameList {
@@ -79,7 +83,7 @@ export interface Card {
   readonly owner?: Shape['owner'];
   readonly locations?: Shape['locations'];
   readonly roleId?: Shape['roleId'];
-  readonly emphasis?: 'marked' | 'dimmed' | 'warned' | undefined;
+  readonly emphasis?: 'marked' | 'dimmed' | 'warned' | 'proposed' | undefined;
   /** What the failure of the selected element would do. It is painted in place of the state. */
   readonly effect?: Effect | undefined;
 }
@@ -131,12 +135,22 @@ const metrics: Readonly<Record<CardStyle, readonly [left: number, right: number,
   note: [27, 2, 22],
   link: [2, 18, 22],
   line: [3, 1, 16],
-  adapter: [25, 14, 22],
-  'adapter-name': [6, 15, 22],
+  column: [3, 3, 22],
+  bus: [26, 4, 24],
+  adapter: [3, 3, 18],
+  chip: [3, 3, 17],
+  name: [1, 1, 16],
 };
 
+/** The styles of small cards, which have no icon and their text in the middle. */
+export const smallStyles: ReadonlySet<Card['style']> = new Set(['tag', 'adapter', 'chip', 'name'] as const);
+
+/** The space for the icon above the name of a `column`. */
+const columnIconHeight = 19;
+
 function nameStyle({ style = 'card', bold = false }: Card): TextStyle {
-  if (style === 'adapter' || style === 'adapter-name' || style === 'line' || style === 'tag') return { size: 11 };
+  if (style === 'line' || style === 'tag') return { size: 11 };
+  if (smallStyles.has(style) || style === 'column') return { size: 11, bold };
   if (style === 'pill' || style === 'gate' || style === 'link') return { size: 11, bold: style !== 'link' };
   return { size: 12, bold: bold || style === 'frame' || style === 'outline' || style === 'bar' };
 }
@@ -251,6 +265,7 @@ function layOutTitle(card: Card, width: number, reserved: number): CardText {
     })),
   ];
   const height = rows.length === 1 ? oneLine : oneLine - 2 + (rows.length - 1) * lineHeight;
-  const first = (height - (rows.length - 1) * lineHeight) / 2 + 4;
-  return { x: left, height, lines: rows.map((row, index) => ({ ...row, y: first + index * lineHeight })) };
+  const above = card.style === 'column' ? columnIconHeight : 0;
+  const first = above + (height - (rows.length - 1) * lineHeight) / 2 + 4;
+  return { x: left, height: above + height, lines: rows.map((row, index) => ({ ...row, y: first + index * lineHeight })) };
 }

@@ -4,6 +4,7 @@ import {
   detailGap,
   detailStyle,
   listInset,
+  smallStyles,
   type Card,
   type CardStyle,
   type CardText,
@@ -45,9 +46,15 @@ const boxes: Readonly<Record<CardStyle, BoxLook>> = {
   note: { fill: undefined, line: undefined, radius: 4 },
   link: { fill: undefined, line: undefined, radius: 4 },
   line: { fill: undefined, line: undefined, radius: 3 },
-  adapter: { fill: 'card', line: 'card-line', radius: 4 },
-  'adapter-name': { fill: 'card', line: 'card-line', radius: 4 },
+  column: { fill: 'lane', line: 'card-line', radius: 6 },
+  bus: { fill: 'card', line: 'card-line', radius: 6 },
+  adapter: { fill: 'card', line: 'edge', radius: 4 },
+  chip: { fill: 'card', line: 'card-line', radius: 4 },
+  name: { fill: undefined, line: undefined, radius: 3 },
 };
+
+/** The outline of the place where something belongs. */
+export const proposedDashes = '1.5 2';
 
 /** Whether the card shows where something was. */
 export function isFormer({ style }: PlacedCard): boolean {
@@ -68,6 +75,7 @@ function looksPartlyAffected({ kind, style, effect }: Card): boolean {
 
 function boxWithEffect(box: BoxLook, effect: Effect, style: CardStyle | undefined): BoxLook {
   const { color, tint } = effectLooks[effect.level];
+  if (style === 'name') return { ...box, fill: tint };
   if (style === 'frame' && effect.level !== 'down') return { ...box, titleFill: tint };
   return { ...box, fill: tint, line: color };
 }
@@ -80,11 +88,17 @@ function boxOf(card: PlacedCard): BoxLook {
   if (card.effect) return boxWithEffect(box, card.effect, card.style);
   // The volumes in a degraded pool have the color.
   if (card.style === 'frame' && card.state === 'degraded') return box;
+  if (state?.tint && card.style === 'name') return { ...box, fill: state.tint };
   const isBox = (box.line ?? box.fill) !== undefined;
   if (state?.tint && isBox && (card.style !== 'outline' || state.glyph === 'failed'))
     return { ...box, fill: box.fill && state.tint, line: state.role };
   if (card.emphasis === 'warned') return { ...box, fill: 'pending-tint', line: 'warning' };
   return card.emphasis === 'marked' ? { ...box, line: 'accent' } : box;
+}
+
+function dashesOf({ style, emphasis }: Card): string | undefined {
+  if (emphasis === 'proposed') return proposedDashes;
+  return style === 'ghost' ? '3 3' : undefined;
 }
 
 function paintBox(card: PlacedCard): readonly Tree[] {
@@ -98,7 +112,7 @@ function paintBox(card: PlacedCard): readonly Tree[] {
     rx: radius,
     fill: fill ? ink(fill) : 'none',
     stroke: line && ink(line),
-    'stroke-dasharray': style === 'ghost' ? '3 3' : undefined,
+    'stroke-dasharray': dashesOf(card),
     'pointer-events': 'all',
   });
   if (titleFill && card.text) {
@@ -134,7 +148,7 @@ function paintLine(card: PlacedCard, x: number, line: TextLine): Tree {
     fill: ink(detailColor),
   };
   const place =
-    card.style === 'gate' || card.style === 'tag'
+    card.style === 'gate' || card.style === 'column' || smallStyles.has(card.style)
       ? { x: card.width / 2, 'text-anchor': 'middle' }
       : card.style === 'link'
         ? { x: card.width - 18, 'text-anchor': 'end' }
@@ -153,12 +167,13 @@ function chevron(x: number, y: number, direction: keyof typeof chevrons): Tree {
   return stroke(`M${x} ${y}${chevrons[direction]}`, 'accent-text', 1.4);
 }
 
-const stylesWithoutIcon: ReadonlySet<Card['style']> = new Set(['gate', 'tag', 'adapter-name', 'line'] as const);
+const stylesWithoutIcon: ReadonlySet<Card['style']> = new Set(['gate', 'line', ...smallStyles] as const);
 
 /** Returns the icon, or the chevron of something that folds. */
 function paintIcon(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
   const { style, toggle, kind, width } = card;
   if (stylesWithoutIcon.has(style)) return [];
+  if (style === 'column') return [icon(kind, Math.floor(width / 2) - 8, 5, 'text', ink)];
   if (style === 'link') return toggle ? [chevron(width - 9, height / 2, toggle.unfolded ? 'up' : 'down')] : [];
   if (toggle && (toggle.unfolded || style === 'plain' || style === 'member'))
     return [chevron(x - 14, height / 2, toggle.unfolded ? 'down' : 'right')];
@@ -173,17 +188,31 @@ export function signOfCard(card: Card): StateLook | undefined {
   return effectLooks[isPartlyDown ? 'partial' : effect.level].sign;
 }
 
-/** An adapter only has a state if it does not work, and only space for a cross. */
+const stylesWithCornerSign: ReadonlySet<Card['style']> = new Set(['bus', 'adapter', 'chip', 'name'] as const);
+
+/** Returns the glyph on the corner of a card that has no space for it inside. Such a card has no tick. */
+export function cornerSignOf(card: Card): StateLook | undefined {
+  const look = stylesWithCornerSign.has(card.style) ? signOfCard(card) : undefined;
+  return look?.glyph === 'online' ? undefined : look;
+}
+
+/** Draws a small glyph around a point. */
+export function smallGlyph(look: StateLook, x: number, y: number): Tree {
+  const background = element('circle', { r: 7, fill: ink('canvas') });
+  const glyph = look.word === stateLook('no_link').word ? noPathCross(0, 0) : stateGlyph(look, -7, -7, ink);
+  return element('g', { transform: `translate(${x} ${y}) scale(0.8)` }, [background, glyph]);
+}
+
 function paintState(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
-  const { kind, style, width } = card;
+  const { style, width } = card;
   const look = signOfCard(card);
   if (card.stateText !== undefined) {
     const color = card.effect ? effectLooks[card.effect.level].color : (look?.role ?? 'muted');
     return [label(card.stateText, width - 6, height / 2 + 4, { color, anchor: 'end' })];
   }
-  if (!look || style === 'line' || style === 'tag') return [];
-  const glyphX = width - x + 8;
-  return [kind === 'adapter' ? noPathCross(width - 9, height / 2) : stateGlyph(look, glyphX, height / 2 - 7, ink)];
+  if (!look || style === 'line' || style === 'tag' || stylesWithCornerSign.has(style)) return [];
+  if (style === 'column') return [stateGlyph(look, width - 16, 2, ink)];
+  return [stateGlyph(look, width - x + 8, height / 2 - 7, ink)];
 }
 
 /** Draws the number of findings around `x`, 0: errors in a red disc, warnings in a triangle, notes as a blue "i". */
@@ -236,7 +265,9 @@ export function paintCard(
       element('rect', { ...ring, fill: 'none', stroke: ink('accent'), 'stroke-width': 2, 'stroke-dasharray': dashes }),
     );
   }
-  // The corner of an adapter can be that of its node, which may have a badge too.
-  if (findings) parts.push(paintBadge(findings, width - (card.kind === 'adapter' ? 11 : 3)));
+  const cornerSign = cornerSignOf(card);
+  if (cornerSign) parts.push(smallGlyph(cornerSign, width - 1, 1));
+  // A badge must not cover the name of a small card.
+  if (findings) parts.push(paintBadge(findings, width + (smallStyles.has(card.style) ? 4 : -3)));
   return parts;
 }

@@ -1,4 +1,4 @@
-/** Paints the lines of a diagram: orthogonal with round corners or, for cables, curved. */
+/** Paints the lines of a diagram: orthogonal, with round corners. */
 
 import type { Connection } from '../diagram';
 import type { Line, LineStyle, Point } from '../layout/blocks';
@@ -15,8 +15,7 @@ const looks: Readonly<Record<LineStyle, readonly [color: ColorRole, width: numbe
   missing: ['failed', 1.5, '2 3'],
   unmet: ['failed', 2],
   failed: ['failed', 1.25, '2 3'],
-  warned: ['warning', 2],
-  proposed: ['edge', 1.25, '1.5 3'],
+  bus: ['mark', 4],
   move: ['accent', 2],
 };
 
@@ -58,20 +57,9 @@ function pathOf(corners: readonly Point[]): string {
   return steps.join('');
 }
 
-/** The ends of each stretch sideways are the control points of a curve. */
-function curveOf(points: readonly Point[]): string {
-  const steps = points.map(({ x, y }, index) => {
-    const isSideways = (from: number): boolean => from > 0 && points[from]?.x !== (points[from + 1] ?? points[from])?.x;
-    const command =
-      index === 0 ? 'M' : isSideways(index) ? 'C' : isSideways(index - 1) || isSideways(index - 2) ? ' ' : 'L';
-    return `${command}${x} ${y}`;
-  });
-  return steps.join('');
-}
-
 /** Paints a line with its dot and arrowhead. */
-export function paintLine({ points, style, start, end, emphasis, isCurved = false }: Line): readonly Tree[] {
-  const corners = isCurved ? points : cornersOf(points);
+export function paintLine({ points, style, start, end, emphasis }: Line): readonly Tree[] {
+  const corners = cornersOf(points);
   const [first, before, last] = [corners[0], corners.at(-2), corners.at(-1)];
   if (!first || !before || !last) return [];
   const [ownColor, ownWidth, dashes] = looks[style];
@@ -80,11 +68,11 @@ export function paintLine({ points, style, start, end, emphasis, isCurved = fals
   const width = isMarked ? 2 : ownWidth;
   const opacity = emphasis === 'dimmed' ? dimmedOpacity : undefined;
   const base = end === 'arrow' ? towards(last, before, arrowLength) : last;
-  const d = (isCurved ? curveOf : pathOf)([...corners.slice(0, -1), base]);
+  const d = pathOf([...corners.slice(0, -1), base]);
   const [dx, dy] = base.x === last.x ? [3.5, 0] : [0, 3.5];
   const head = `M${last.x} ${last.y}L${base.x - dx} ${base.y - dy}L${base.x + dx} ${base.y + dy}z`;
   // Lines share stretches. Each covers those below it, so that dashes stay dashes and dimmed lines stay dim.
-  const covers = !isCurved && (dashes !== undefined || opacity !== undefined);
+  const covers = dashes !== undefined || opacity !== undefined;
   return [
     ...(covers ? [element('path', { d, fill: 'none', stroke: ink('canvas'), 'stroke-width': width + 0.5 })] : []),
     element('path', { d, fill: 'none', stroke: color, 'stroke-width': width, 'stroke-dasharray': dashes, opacity }),
@@ -93,22 +81,15 @@ export function paintLine({ points, style, start, end, emphasis, isCurved = fals
   ];
 }
 
-export function connectionOf({ points, wholeEnds, isCurved = false }: Line): Connection {
-  const path = isCurved ? curveOf(points) : pathOf(cornersOf(points));
+export function connectionOf({ points, wholeEnds }: Line): Connection {
+  const path = pathOf(cornersOf(points));
   return { path, ends: wholeEnds ?? [...points.slice(0, 1), ...points.slice(-1)] };
-}
-
-/** The port of a switch around a point. That of a proposed cable is empty. */
-export function paintPort({ x, y }: Point, style: LineStyle): Tree {
-  const color = ink(looks[style][0]);
-  const fill = style === 'proposed' ? ink('card') : color;
-  return element('rect', { x: x - 2.5, y: y - 1.5, width: 6, height: 4, rx: 1, fill, stroke: color });
 }
 
 /** Paints lines so that the more important ones are on top. */
 export function paintLines(lines: readonly Line[]): Tree {
   const rank = ({ style, emphasis }: Line): number =>
-    (emphasis === 'marked' || style === 'warned' || style === 'unmet' ? 2 : 0) +
+    (emphasis === 'marked' || style === 'unmet' ? 2 : 0) +
     (looks[style][2] === undefined ? 1 : 0);
   const parts = lines.toSorted((one, other) => rank(one) - rank(other)).flatMap(paintLine);
   return element(

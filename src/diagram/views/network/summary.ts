@@ -1,9 +1,15 @@
-/** The sentence above the Network view: which nodes one switch or adapter can cut off from clients, nodes or storage. */
+/**
+ * The sentence above the Network view: which nodes one switch or adapter can cut off from clients, nodes or storage.
+ * Without cabling, it says which networks clients and heartbeats use.
+ */
 
 import { Connectivity, storagePaths } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
 import type { Adapter, ClusterNode, Network } from '../../../model/elements';
 import { adaptersOn, carriesClients, carriesHeartbeats, isConnected } from '../../../model/networks';
+import { networksBySwitch, ofClients } from '../../../model/virtual-switches';
+import { groupBy } from '../../../util/arrays';
+import { memoize } from '../../../util/memoize';
 import { formatCount, formatList } from '../../../util/text';
 import { cabledStorages } from '../../links';
 import type { View } from '../input';
@@ -87,3 +93,39 @@ export function summarizeCabling(cluster: Cluster): View['sentence'] {
   const hasOthers = isComplete && first.lost.length < connections.length;
   return { lead, rest: hasOthers ? '; the nodes’ other connections have two paths.' : '.' };
 }
+
+/** Heartbeats need a second node on the network, unless they are routed between nodes that have no common network. */
+function heartbeatNetworks(cluster: Cluster): readonly Network[] {
+  const allowed = cluster.networks.all.filter(carriesHeartbeats);
+  const isRouted = (one: ClusterNode, other: ClusterNode): boolean =>
+    allowed.some((own) => isConnected(other, own)) &&
+    !allowed.some((both) => isConnected(one, both) && isConnected(other, both));
+  const nodes = cluster.nodes.all;
+  if (nodes.length < 2) return allowed;
+  return allowed.filter((network) => {
+    const [first, second] = nodes.filter((node) => isConnected(node, network));
+    return second ?? (first && nodes.some((other) => isRouted(first, other)));
+  });
+}
+
+/** Returns the networks over which clients reach the cluster or its virtual machines. */
+export const clientNetworksOf = memoize((cluster: Cluster): readonly Network[] => {
+  const alike = groupBy(cluster.virtualMachines.all, ({ values }) => values.virtual_switches?.join('\n'));
+  const ofMachines = [...alike.values()].flatMap(([machine]) => ofClients(networksBySwitch(cluster, machine)).flat());
+  return cluster.networks.all.filter((network) => carriesClients(network) || ofMachines.includes(network));
+});
+
+/** Names the networks of clients and of heartbeats. */
+export function summarizeNetworks(cluster: Cluster): View['sentence'] {
+  if (cluster.networks.all.length === 0) return { lead: 'The design has no networks', rest: '.' };
+  const namesOf = (some: readonly Network[]): string =>
+    some.length > 3 ? formatCount(some.length, 'network') : formatList(some.map(({ name }) => name));
+  const clients = clientNetworksOf(cluster);
+  const heartbeats = heartbeatNetworks(cluster);
+  const alone = (some: readonly Network[]): string => `${namesOf(some)}${some.length === 1 ? ' alone' : ''}`;
+  return {
+    lead: clients.length === 0 ? 'No network is for clients' : `Clients use ${alone(clients)}`,
+    rest: heartbeats.length === 0 ? '; none carries heartbeats.' : `; heartbeats use ${alone(heartbeats)}.`,
+  };
+}
+
