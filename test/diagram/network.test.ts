@@ -2,34 +2,113 @@ import { describe, expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
 import { toDot, toMermaid } from '../../src/diagram/formats/text';
 import { cablesOf } from '../../src/diagram/links';
+import { panelInk } from '../../src/diagram/paint/theme';
 import { toSvgText } from '../../src/diagram/paint/tree';
 import { clusterOf } from '../support/design';
 import { twoSubnets } from '../support/two-subnets';
 import { racks, rightCables, switchless, wrongCable } from './cabled-designs';
-import { contentOf, diagramAfter, diagramOf, sceneOf, shapeOf, stateAfter } from './draw';
+import { clusterWith, sitesWith } from './designs';
+import { diagramAfter, diagramOf, draw, sceneOf, shapeOf, sourceOf, stateAfter, stepsOf } from './draw';
 import { exampleText } from './examples';
+import { crossingsOf } from './network-crossings';
 
 const view = 'network';
 
 const namesOf = ({ shapes }: Diagram, kind: string) =>
   shapes.filter((one) => one.kind === kind).map(({ name }) => name);
 
-/** Counts the lines of a color, including those in the legend. */
-function linesIn({ drawing }: Diagram, color: string): number {
-  const lines = drawing.children.find((child) => typeof child !== 'string' && child.key === 'lines') ?? '';
-  return typeof lines === 'string' ? 0 : toSvgText(lines).split(`stroke="var(--hacd-${color})"`).length - 1;
+/** Returns the ids of the shapes that have the color of a finding. */
+function warnedIn({ drawing }: Diagram): readonly (string | undefined)[] {
+  const shapes = drawing.children.filter((child) => typeof child !== 'string').filter(({ key }) => key !== 'marks');
+  return shapes.filter((shape) => toSvgText(shape).includes(panelInk('pending-tint'))).map(({ key }) => key);
 }
 
+const captionsOf = ({ drawing }: Diagram): readonly string[] =>
+  drawing.children
+    .filter((child) => typeof child !== 'string')
+    .filter(({ key }) => key === 'marks')
+    .flatMap((marks) => Array.from(toSvgText(marks).matchAll(/>([^<]+)<\/text>/g), ([, text = '']) => text));
+
+const onePath = rightCables.replace('    adapter NIC4 { switch = SAN2  networks = [iSCSI-B] }\n', '');
+const uncabledStorage = `network LAN  network A { role = none }  network B { role = none }
+node H1  node H2 { networks = [LAN, A] }  storage Array { kind = iscsi  networks = [A, B] }`;
+
 describe('the Network view', () => {
-  it('has rows for the outside, switches, nodes, storage switches and storage', async () => {
-    const diagram = await diagramOf(wrongCable, { view });
-    const rows = ['outside:', 'switch:LAN1', 'node:H1', 'switch:SAN1', 'storage:Array'].map(
-      (id) => shapeOf(diagram, id).y,
-    );
-    expect(rows).toEqual([...new Set(rows)].sort((one, other) => one - other));
-    expect(contentOf(diagram, 'outside:')).toEqual(['DC1: up']);
-    expect(contentOf(diagram, 'node:H2')).toEqual(['NIC1', 'NIC2', 'DC2: online', 'Files: online', 'NIC3', 'NIC4']);
-    expect(shapeOf(diagram, 'storage:Array').accessibleName).toContain('2 paths from each node');
+  it.each([
+    [
+      'a wrong cable',
+      wrongCable,
+      [
+        'LAN1: Outside, H1 NIC1, H2 NIC1, H3 NIC1 NIC2',
+        'LAN2: Outside, H1 NIC2, H2 NIC2, H3 (NIC2)',
+        'SAN1: H1 NIC3, H2 NIC3, H3 NIC3, Array',
+        'SAN2: H1 NIC4, H2 NIC4, H3 NIC4, Array',
+      ],
+    ],
+    [
+      'direct cables',
+      switchless,
+      ['Office: Outside, A NIC1, B NIC1, NAS', 'Direct cable: A NIC2, B NIC2', 'Direct cable: A NIC3, B NIC3'],
+    ],
+    ['no switches', uncabledStorage, ['LAN: Outside, H1, H2', 'A: H1, H2, Array', 'B: H1, Array']],
+    [
+      'an undeclared switch, and a network without adapters',
+      'network LAN  network Private { role = cluster }  node A { adapter NIC { switch = X  networks = [LAN] } }',
+      ['Not connected: A NIC', 'Private: A'],
+    ],
+  ])('shows what each line connects in a design with %s', async (_, text, expected) => {
+    expect(crossingsOf(await diagramOf(text, { view }))).toEqual(expected);
+  });
+
+  it.each([
+    [wrongCable, [], ['switch', 'adapter', 'connected', 'finding', 'where it belongs']],
+    [racks(1, 2), [], ['switch', 'adapter', 'connected', 'uplink']],
+    [switchless, [], ['switch or cable', 'adapter', 'connected']],
+    [uncabledStorage, [], ['network', 'connected']],
+    [rightCables, ['0s fail switch SAN1'], ['switch', 'adapter', 'connected', 'does not work', 'down', 'no link']],
+  ])('explains the marks that it has (%#)', async (text, actions, expected) => {
+    const diagram = await (actions.length > 0 ? diagramAfter(text, actions, { view }) : diagramOf(text, { view }));
+    const captions = captionsOf(diagram);
+    const end = captions.findIndex((caption) => caption.startsWith('Outside'));
+    expect(captions.slice(0, end)).toEqual(expected);
+  });
+
+  it('names the networks of an adapter if its switch has others too', async () => {
+    const shared = await diagramOf(rightCables.replace('NIC3 { switch = SAN1', 'NIC3 { switch = LAN1'), { view });
+    expect(['NIC2', 'NIC3'].map((name) => shapeOf(shared, `adapter:H1/${name}`).accessibleName)).toEqual([
+      'Adapter NIC2, of H1 · to LAN2',
+      'Adapter NIC3, iSCSI-A, of H1 · to LAN1',
+    ]);
+    expect(shapeOf(shared, 'switch:LAN1>network:iSCSI-A').element).toBe('network:iSCSI-A');
+  });
+
+  it('says what the failure of a switch stops, and moves nothing for that', async () => {
+    const source = sourceOf(wrongCable);
+    const loss = { wordings: ['if lost: 4 VMs'], description: 'If it fails: 4 VMs stay down' };
+    const losses = { ofElement: new Map([['switch:LAN1', loss]]), ofApplication: new Map() };
+    const before = await draw(source, { view });
+    const after = await draw({ ...source, losses }, { view });
+    const boxesOf = ({ shapes }: Diagram) => shapes.map(({ x, y, width, height }) => [x, y, width, height]);
+    expect(toSvgText(after.drawing)).toContain('>if lost: 4 VMs<');
+    expect(boxesOf(after)).toEqual(boxesOf(before));
+  });
+
+  it('puts the name of a site above its nodes, and the link above the names', async () => {
+    const diagram = await diagramOf(sitesWith([2, 1], 3), { view });
+    const [first, second] = ['site:Site1', 'site:Site2'].map((id) => shapeOf(diagram, id));
+    const link = shapeOf(diagram, 'link:Site1/Site2');
+    expect([first?.x, second?.x]).toEqual(['node:HV1', 'node:HV3'].map((id) => shapeOf(diagram, id).x));
+    expect([link.element, link.y + link.height <= (first?.y ?? 0)]).toEqual(['link:Site1/Site2', true]);
+  });
+
+  it.each([
+    [100, {}, 100],
+    [101, {}, 1],
+    [101, { unmerged: true }, 101],
+    [600, { search: 'VM600' }, 2],
+  ])('has for %i VMs with %j %i shapes', async (machines, options, count) => {
+    const diagram = await diagramOf(clusterWith({ nodes: 4, machines, volumes: 1 }), { view, ...options });
+    expect(namesOf(diagram, 'virtual_machine')).toHaveLength(count);
   });
 
   it.each([
@@ -66,38 +145,53 @@ describe('the Network view', () => {
     expect(lead + rest).toBe(expected);
   });
 
-  it('colors a wrong cable, and shows its finding on the adapter', async () => {
-    const [wrong, right] = [await diagramOf(wrongCable, { view }), await diagramOf(rightCables, { view })];
-    expect([linesIn(wrong, 'warning'), linesIn(right, 'warning')]).toEqual([2, 0]);
-    expect(shapeOf(wrong, 'adapter:H3/NIC2').findings?.severity).toBe('warning');
+  it.each([
+    ['a wrong cable', wrongCable, ['adapter:H3/NIC2']],
+    ['right cables', rightCables, []],
+    ['a finding in the defaults', onePath, ['adapter:H1/NIC3', 'adapter:H2/NIC3', 'adapter:H3/NIC3']],
+  ])('colors the adapters with a finding in a design with %s', async (_, text, expected) => {
+    expect(warnedIn(await diagramOf(text, { view }))).toEqual(expected);
   });
 
   it.each([
-    [racks(1, 3), 540, ['HV1', 'HV2', 'HV3']],
-    [racks(1, 4), 540, ['4 nodes']],
-    [racks(1, 4), 1100, ['HV1', 'HV2', 'HV3', 'HV4']],
+    [racks(1, 4), 540, ['HV1', 'HV2', 'HV3', 'HV4']],
+    [racks(1, 8), 540, ['8 nodes']],
+    [racks(1, 8), 900, ['HV1', 'HV2', 'HV3', 'HV4', 'HV5', 'HV6', 'HV7', 'HV8']],
     [racks(4, 16), 540, ['16 nodes', '16 nodes', '16 nodes', '16 nodes']],
-    [racks(1, 4).replace('NIC2 { switch = ToR1B', 'NIC2 { switch = ToR1A'), 540, ['HV1', '3 nodes']],
+    [racks(1, 8).replace('NIC2 { switch = ToR1B', 'NIC2 { switch = ToR1A'), 540, ['HV1', '7 nodes']],
+    [sitesWith([8, 8], 4), 540, ['8 nodes', '8 nodes']],
   ])('merges nodes that are cabled alike unless they fit (%#)', async (text, width, expected) => {
-    expect(namesOf(await diagramOf(text, { view, width }), 'node')).toEqual(expected);
+    const diagram = await diagramOf(text, { view, width });
+    expect([namesOf(diagram, 'node'), diagram.width]).toEqual([expected, width]);
+  });
+
+  it('takes a node that has failed out of its merged column', async () => {
+    const diagram = await diagramAfter(racks(1, 8), ['0s fail node HV3'], { view });
+    expect(namesOf(diagram, 'node')).toEqual(['7 nodes', 'HV3']);
+  });
+
+  it('keeps its lines in place during a run', async () => {
+    const steps = await Promise.all(stepsOf(wrongCable, ['0s fail switch LAN1']).map((step) => draw(step, { view })));
+    expect(new Set(steps.map((step) => shapeOf(step, 'switch:SAN2').y)).size).toBe(1);
   });
 
   it('takes the node of a selected adapter out of its merged card', async () => {
-    const diagram = await diagramOf(racks(1, 4), { view, selected: 'adapter:HV2/NIC3' });
-    expect(namesOf(diagram, 'node')).toEqual(['3 nodes', 'HV2']);
+    const diagram = await diagramOf(racks(1, 8), { view, selected: 'adapter:HV2/NIC3' });
+    expect(namesOf(diagram, 'node')).toEqual(['7 nodes', 'HV2']);
   });
 
-  it('shows a failed switch with its cables, and the adapters without a link', async () => {
+  it('shows a failed switch and the adapters without a link', async () => {
     const diagram = await diagramAfter(wrongCable, ['0s fail switch LAN1'], { view });
     const withoutLink = diagram.shapes.filter(({ state }) => state === 'no_link').map(({ id }) => id);
     expect(withoutLink).toEqual(['adapter:H1/NIC1', 'adapter:H2/NIC1', 'adapter:H3/NIC1', 'adapter:H3/NIC2']);
     expect(shapeOf(diagram, 'switch:LAN1').state).toBe('down');
-    expect(linesIn(diagram, 'failed')).toBe(5);
   });
 
   it.each([
     [['0s disconnect node H3 from storage Array'], 'no path from H3'],
-    [['0s disconnect node H3 from storage Array', '1m connect node H3 to storage Array'], '2 paths from each node'],
+    [['0s disconnect node H3 from storage Array', '1m connect node H3 to storage Array'], '2 paths per node'],
+    [['0s fail adapter NIC3 on node H2'], '1 path from H2'],
+    [['0s fail network iSCSI-A'], '1 path per node'],
   ])('says which paths a storage has after %j', async (actions, paths) => {
     const diagram = await diagramAfter(rightCables, actions, { view });
     expect(shapeOf(diagram, 'storage:Array').accessibleName).toContain(paths);
@@ -108,16 +202,19 @@ describe('the Network view', () => {
     expect(['A', 'B'].map((node) => shapeOf(diagram, `adapter:${node}/NIC2`).state)).toEqual(['failed', 'no_link']);
   });
 
+  it('counts networks without adapters as paths', async () => {
+    expect(shapeOf(await diagramOf(uncabledStorage, { view }), 'storage:Array').accessibleName).toContain(
+      '1 path from H2',
+    );
+  });
+
   it.each([
-    [[], 'network:LAN', ['N1: up', 'N2: up', 'S1: up', 'S2: up', 'ERP: online', 'Archive: online']],
-    [['0s fail node N1'], 'network:Replication', ['N1: down', 'N2: up', 'S1: up', 'S2: up']],
-    [
-      ['0s fail network LAN'],
-      'network:LAN',
-      ['N1: no_link', 'N2: no_link', 'S1: no_link', 'S2: no_link', 'ERP: stays_down', 'Archive: stays_down'],
-    ],
-  ])('shows what is on each network of a design without switches after %j', async (actions, id, content) => {
-    expect(contentOf(await diagramAfter(exampleText('storage-replica'), actions, { view }), id)).toEqual(content);
+    [[], 'N1', 'Node N1, up, connected to LAN, Replication'],
+    [['0s disconnect node N2 from network Replication'], 'N2', 'connected to LAN · Replication: no link'],
+    [['0s fail network LAN'], 'N1', '1 role down'],
+  ])('after %j says about %s: %s', async (actions, node, words) => {
+    const diagram = await diagramAfter(exampleText('storage-replica'), actions, { view });
+    expect(shapeOf(diagram, `node:${node}`).accessibleName).toContain(words);
   });
 
   it('marks a failed switch in Mermaid and DOT', () => {
@@ -145,7 +242,7 @@ describe('a switch that only a storage names', () => {
     const cables = cablesOf(clusterOf(text)).map(({ from, to }) => `${from?.name ?? 'outside'} to ${to.name}`);
     expect(cables.filter((one) => /Spare|Second/.test(one))).toEqual(['Second to Spare']);
     const diagram = await diagramOf(text, { view });
-    expect(shapeOf(diagram, 'switch:Spare').y).toBeGreaterThan(shapeOf(diagram, 'node:H1').y);
+    expect(crossingsOf(diagram)).toContain('Spare: Second');
   });
 });
 
@@ -160,12 +257,12 @@ describe('a role with addresses in two subnets', () => {
   });
 
   it.each([
-    [[], 'online', 'standby', 'up'],
-    [['0s fail node E1'], 'standby', 'online', 'up'],
-    [['0s fail network East'], 'stays_down', 'stays_down', 'counts_as_failed'],
-  ])('is after %j %s in East and %s in West, whose node is %s', async (actions, ...expected) => {
+    [[], 'online', 'standby', 'connected to West'],
+    [['0s fail node E1'], 'standby', 'online', 'connected to West'],
+    [['0s fail network East'], 'stays_down', 'stays_down', 'West: counts as failed'],
+  ])('is after %j %s in East and %s in West, whose node says %s', async (actions, east, west, words) => {
     const diagram = await diagramAfter(twoSubnets, actions, { view });
-    const shown = ['East>group:Sales', 'West>group:Sales', 'West>node:W1'];
-    expect(shown.map((id) => shapeOf(diagram, `network:${id}`).state)).toEqual(expected);
+    expect(['East', 'West'].map((name) => shapeOf(diagram, `network:${name}>group:Sales`).state)).toEqual([east, west]);
+    expect(shapeOf(diagram, 'node:W1').accessibleName).toContain(words);
   });
 });

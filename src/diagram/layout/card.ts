@@ -267,5 +267,9 @@ function layOutTitle(card: Card, width: number, reserved: number): CardText {
   const height = rows.length === 1 ? oneLine : oneLine - 2 + (rows.length - 1) * lineHeight;
   const above = card.style === 'column' ? columnIconHeight : 0;
   const first = above + (height - (rows.length - 1) * lineHeight) / 2 + 4;
-  return { x: left, height: above + height, lines: rows.map((row, index) => ({ ...row, y: first + index * lineHeight })) };
+  return {
+    x: left,
+    height: above + height,
+    lines: rows.map((row, index) => ({ ...row, y: first + index * lineHeight })),
+  };
 }

@@ -196,10 +196,15 @@ export function cornerSignOf(card: Card): StateLook | undefined {
   return look?.glyph === 'online' ? undefined : look;
 }
 
+/** What only lacks its link has a plain cross, to tell it from what has failed itself. */
+export function hasCross({ word }: StateLook): boolean {
+  return word === stateLook('no_link').word;
+}
+
 /** Draws a small glyph around a point. */
 export function smallGlyph(look: StateLook, x: number, y: number): Tree {
   const background = element('circle', { r: 7, fill: ink('canvas') });
-  const glyph = look.word === stateLook('no_link').word ? noPathCross(0, 0) : stateGlyph(look, -7, -7, ink);
+  const glyph = hasCross(look) ? noPathCross(0, 0) : stateGlyph(look, -7, -7, ink);
   return element('g', { transform: `translate(${x} ${y}) scale(0.8)` }, [background, glyph]);
 }
 
@@ -211,7 +216,7 @@ function paintState(card: PlacedCard, { x, height }: CardText): readonly Tree[] 
     return [label(card.stateText, width - 6, height / 2 + 4, { color, anchor: 'end' })];
   }
   if (!look || style === 'line' || style === 'tag' || stylesWithCornerSign.has(style)) return [];
-  if (style === 'column') return [stateGlyph(look, width - 16, 2, ink)];
+  if (style === 'column') return [stateGlyph(look, width - 12, -3, ink)];
   return [stateGlyph(look, width - x + 8, height / 2 - 7, ink)];
 }
 

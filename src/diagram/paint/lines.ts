@@ -89,8 +89,7 @@ export function connectionOf({ points, wholeEnds }: Line): Connection {
 /** Paints lines so that the more important ones are on top. */
 export function paintLines(lines: readonly Line[]): Tree {
   const rank = ({ style, emphasis }: Line): number =>
-    (emphasis === 'marked' || style === 'unmet' ? 2 : 0) +
-    (looks[style][2] === undefined ? 1 : 0);
+    (emphasis === 'marked' || style === 'unmet' ? 2 : 0) + (looks[style][2] === undefined ? 1 : 0);
   const parts = lines.toSorted((one, other) => rank(one) - rank(other)).flatMap(paintLine);
   return element(
     'g',

@@ -18,7 +18,7 @@ import { label } from '../../paint/marks';
 import { textWidth, wrapText } from '../../paint/text';
 import { deviceCard, networkCard, networkRoles } from '../elements';
 import type { ViewInput } from '../input';
-import { lossOf, withLoss } from '../losses';
+import { withLoss } from '../losses';
 import { stateDetail } from '../roles';
 import type { PreviewInput } from '../selection';
 
@@ -89,7 +89,9 @@ export function busesOf(input: PreviewInput): readonly Bus[] {
       .map((network) => networkChip(network, id, input));
   // Nothing arrives later in an image, so it keeps no empty line.
   const hasStatusLine = (card: Card): boolean =>
-    options.isImage !== true || stateDetail(card.state) !== undefined || lossOf(card.id, input) !== undefined;
+    options.isImage !== true ||
+    stateDetail(card.state) !== undefined ||
+    input.source.losses?.ofElement.get(card.id) !== undefined;
 
   const switchBus = (device: Switch): Bus => {
     const card = deviceCard(device, input);
@@ -133,7 +135,7 @@ export function busesOf(input: PreviewInput): readonly Bus[] {
   ];
 }
 
-function titleOf({ card }: Bus): Card {
+export function busTitleOf({ card }: Bus): Card {
   return { ...card, style: 'bus', bold: true, detail: undefined };
 }
 
@@ -141,7 +143,7 @@ function titleOf({ card }: Bus): Card {
 export function busCardWidth(bus: Bus): number {
   const chips = sumBy(bus.networks, (chip) => naturalWidth(chip) + chipGap) - chipGap;
   const facts = bus.facts.map((fact) => Math.ceil(textWidth(fact, detailStyle)));
-  return Math.max(nameWidth(titleOf(bus)), 2 * inset + Math.max(chips, ...facts));
+  return Math.max(nameWidth(busTitleOf(bus)), 2 * inset + Math.max(chips, ...facts));
 }
 
 /** Puts facts into lines. A fact only shares a line if it fits there whole. */
@@ -158,8 +160,8 @@ function factLines(facts: readonly string[], width: number): readonly string[] {
 /** Lays out the card of a line. */
 export function busCardBlock(bus: Bus, width: number, input: ViewInput): LayoutBlock {
   const inner = width - 2 * inset;
-  const card = withLoss(bus.card, lossOf(bus.card.id, input), inner);
-  const text = layOutText(titleOf(bus), width);
+  const card = withLoss(bus.card, input.source.losses, inner);
+  const text = layOutText(busTitleOf(bus), width);
   const chipBlocks = bus.networks.map((chip) => cardBlock(chip, Math.min(inner, naturalWidth(chip))));
   const chips = flow(chipBlocks, inner, chipGap, chipGap);
   const chipsTop = text.height - 2;

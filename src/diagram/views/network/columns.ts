@@ -1,6 +1,6 @@
 /** The columns of the Network view: the outside, nodes, storages and servers, each with the lines that it is connected to. */
 
-import { farEnd } from '../../../model/cabling';
+import { adaptersOf, farEnd } from '../../../model/cabling';
 import type { Adapter, ClusterNode, Network, Server, Storage, Switch } from '../../../model/elements';
 import { locationOfNode } from '../../../model/locations';
 import { carries, isConnected, pathNetworksOf } from '../../../model/networks';
@@ -52,14 +52,24 @@ class ColumnBuilder {
   readonly #uncabled: readonly Network[];
   /** The switch that a wrongly cabled adapter should be plugged into. */
   readonly #proposed: ReadonlyMap<Adapter, Switch>;
+  /** The blocks of the adapters with an error or a warning. One in `defaults` stands for an adapter of each node. */
+  readonly #warned: ReadonlySet<Adapter['block']>;
 
   constructor(buses: readonly Bus[], input: ViewInput) {
-    const { cluster, source, previewed } = input;
+    const { cluster, source, previewed, findings } = input;
     this.#input = input;
     this.#buses = new Map(buses.map((bus) => [bus.card.id, bus]));
     this.#links = cablesOf(cluster);
     this.#uncabled = uncabledNetworksOf(cluster);
-    const miscabled = source.run || previewed.size > 0 ? [] : miscabledPathsOf(cluster);
+    // In a run or a preview, every color is about the failure.
+    const showsFindings = !source.run && previewed.size === 0;
+    const isWarned = (adapter: Adapter): boolean => {
+      const severity = findings.get(deviceId(cluster, adapter))?.severity;
+      return showsFindings && (severity === 'warning' || severity === 'error');
+    };
+    const warned = adaptersOf(cluster).filter(isWarned);
+    this.#warned = new Set(warned.map(({ block }) => block));
+    const miscabled = showsFindings ? miscabledPathsOf(cluster) : [];
     this.#proposed = new Map(miscabled.map(({ adapter, proposed }) => [adapter, proposed]));
   }
 
@@ -156,7 +166,7 @@ class ColumnBuilder {
 
   /** Returns the port of an adapter and, if its cable is wrong, the place where it belongs. */
   #adapterPorts(adapter: Adapter, node: ClusterNode): readonly Port[] {
-    const { cluster, statuses, findings, source, previewed } = this.#input;
+    const { cluster, statuses } = this.#input;
     const id = deviceId(cluster, adapter);
     const bus = busIdOf(cluster, adapter);
     const state = statuses.infrastructure.adapterState(adapter);
@@ -165,16 +175,13 @@ class ColumnBuilder {
     const farEndName = this.#farEndName(adapter);
     const cable = farEndName === undefined ? 'no cable' : `to ${farEndName}`;
     const proposed = this.#proposed.get(adapter);
-    // In a run or a preview, every color is about the failure.
-    const severity = source.run || previewed.size > 0 ? undefined : findings.get(id)?.severity;
-    const hasFinding = proposed !== undefined || severity === 'warning' || severity === 'error';
     const card: Card = {
       ...elementCard(id, 'adapter', adapter.name, state === 'up' ? undefined : state),
       style: 'adapter',
       detail: hasAllNetworks ? undefined : networks.join(', '),
       detailPlace: 'below',
       description: joinDetails(`of ${node.name}`, cable),
-      emphasis: hasFinding ? 'warned' : undefined,
+      emphasis: proposed || this.#warned.has(adapter.block) ? 'warned' : undefined,
     };
     if (!proposed) return [{ bus, adapter: card, cable }];
     const rightCable = `belongs on ${proposed.name}`;

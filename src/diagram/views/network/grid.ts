@@ -9,6 +9,7 @@ import { filledBox } from '../../paint/marks';
 import { stateLook } from '../../paint/states';
 import type { Tree } from '../../paint/tree';
 import type { ShownLink } from '../overview/sites';
+import { changedFirst } from '../roles';
 import type { PreviewInput } from '../selection';
 import { busCardBlock, type Bus } from './buses';
 import type { Column, Port } from './columns';
@@ -34,7 +35,7 @@ interface SizedColumn {
 }
 
 const rowGap = 7;
-const dotSize = 8;
+const dotSize = 9;
 
 /** Draws a connection without an adapter around a point. */
 export function dot(x: number, y: number): Tree {
@@ -46,10 +47,10 @@ function cellBlock(ports: readonly [Port, ...Port[]], width: number): LayoutBloc
   const adapters = ports.flatMap(({ adapter }) => adapter ?? []);
   if (adapters.length === 0) {
     const problem = stateLook(ports[0].problem);
-    const size = problem ? 12 : dotSize - 2;
+    const size = problem ? 13 : dotSize;
     const place: LayoutBlock['place'] = (canvas, left, top) => {
-      const x = left + size / 2 + 0.5;
-      const y = top + size / 2 + 0.5;
+      const x = left + size / 2;
+      const y = top + size / 2;
       canvas.marks.push(problem ? smallGlyph(problem, x, y) : dot(x, y));
     };
     return { width: size, height: size, place };
@@ -59,7 +60,10 @@ function cellBlock(ports: readonly [Port, ...Port[]], width: number): LayoutBloc
     return row(blocks, adapterGap);
   }
   const each = Math.min(width, Math.max(...adapters.map(naturalWidth)));
-  const blocks = adapters.map((adapter) => cardBlock(adapter, each));
+  // The badge of a finding is above its adapter, where it must not meet the line.
+  const blocks = changedFirst(adapters, ({ emphasis }) => emphasis === 'warned').map((adapter) =>
+    cardBlock(adapter, each),
+  );
   return stack(blocks, adapterGap);
 }
 

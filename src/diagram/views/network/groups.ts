@@ -45,14 +45,23 @@ function portKey({ bus, adapter, cable, problem }: Port, { preview }: PreviewInp
 
 function alikeKey({ id, card, ports, isAffected, rolesDown }: Column, input: PreviewInput): string {
   const effect = input.preview?.effects.get(id)?.level;
-  const own = joinDetails(card.kind, card.state, card.detail, effect, isAffected ? 'affected' : undefined, rolesDown ? 'roles down' : undefined);
+  const own = joinDetails(
+    card.kind,
+    card.state,
+    card.detail,
+    effect,
+    isAffected ? 'affected' : undefined,
+    rolesDown ? 'roles down' : undefined,
+  );
   return [own, ...ports.map((port) => portKey(port, input)).toSorted()].join('/');
 }
 
 function mergedCard({ id, members, toggle }: MergedEntry<Column>, input: ViewInput): Card {
   const [{ card }] = members;
   const isListed = members.length <= maxListed && !isNameRange(members);
-  const names = isListed ? members.map(({ name }) => name).join(', ') : namesBehindCount(members, withImageNames(input));
+  const names = isListed
+    ? members.map(({ name }) => name).join(', ')
+    : namesBehindCount(members, withImageNames(input));
   return {
     ...card,
     id,

@@ -4,14 +4,9 @@
  */
 
 import { pathNetworksOf } from '../../../model/networks';
-import { groupBy } from '../../../util/arrays';
-import { cardBlock, cardGrid, stack, type Canvas, type LayoutBlock } from '../../layout/blocks';
-import { legend, type LegendItem } from '../../layout/legend';
+import { cardBlock, cardGrid, stack, type LayoutBlock } from '../../layout/blocks';
+import { legend } from '../../layout/legend';
 import { hasCabling } from '../../links';
-import { cornerSignOf, proposedDashes, smallGlyph } from '../../paint/cards';
-import { swatch } from '../../paint/marks';
-import { stateLook } from '../../paint/states';
-import { element, type Tree } from '../../paint/tree';
 import { deviceCard } from '../elements';
 import { someNames } from '../image-names';
 import type { View, ViewInput } from '../input';
@@ -20,9 +15,10 @@ import { rolesOf } from '../roles';
 import { withEffectColors, type PreviewInput } from '../selection';
 import { busesOf, type Bus } from './buses';
 import { columnsOf } from './columns';
-import { dot, gridBlock, type Grid } from './grid';
+import { gridBlock, type Grid } from './grid';
 import { arrangeColumns, type ColumnGroup } from './groups';
 import { maxLinkedSites } from './headings';
+import { networkLegend } from './legend';
 import { captionedLine, fittedCard, roleLines } from './roles';
 import { summarizeCabling, summarizeNetworks } from './summary';
 import { uplinksOf, uplinksWidth } from './uplinks';
@@ -56,37 +52,6 @@ function unknownStorageNote(input: ViewInput): LayoutBlock | undefined {
   return legend([{ text }], input.width);
 }
 
-function fixSign(x: number, y: number): Tree {
-  const { tag, attributes } = swatch('card', 'edge')(x, y);
-  return element(tag, { ...attributes, 'stroke-dasharray': proposedDashes });
-}
-
-/** Explains the marks that some blocks use. */
-function legendOf({ buses, groups, uplinks }: Grid, blocks: LayoutBlock, width: number): LayoutBlock {
-  const canvas: Canvas = { cards: [], lines: [], marks: [] };
-  blocks.place(canvas, 0, 0);
-  const ports = groups.flatMap(({ columns }) => columns).flatMap((column) => column.ports);
-  const adapters = ports.flatMap(({ adapter }) => adapter ?? []);
-  const busNames = { switch: 'switch', network: 'network', cable: 'cable' } as const;
-  const busTypes = Object.values(busNames).filter((type) => buses.some((bus) => bus.type === type));
-  const hasLine = (style: string): boolean => canvas.lines.some((line) => line.style === style);
-  const marks: readonly (readonly [isUsed: boolean, item: LegendItem])[] = [
-    [hasLine('bus'), { text: busTypes.join(' or '), sign: 'bus', isPlain: true }],
-    [adapters.length > 0, { text: 'adapter', sign: swatch('card', 'edge') }],
-    [ports.some(({ adapter, problem }) => !adapter && !problem), { text: 'connected', sign: dot }],
-    [uplinks.length > 0, { text: 'uplink', sign: 'link' }],
-    [adapters.some(({ emphasis }) => emphasis === 'warned'), { text: 'finding', sign: swatch('pending-tint', 'warning') }],
-    [adapters.some(({ emphasis }) => emphasis === 'proposed'), { text: 'where it belongs', sign: fixSign }],
-    [hasLine('failed'), { text: 'does not work', sign: 'failed', isPlain: true }],
-    [hasLine('broken'), { text: 'of what is down', sign: 'broken', isPlain: true }],
-  ];
-  const looks = [...canvas.cards.map(cornerSignOf), ...ports.map(({ problem }) => stateLook(problem))];
-  const signs = [...groupBy(looks.flatMap((look) => look ?? []), ({ word }) => word)].map(
-    ([text, [look]]): LegendItem => ({ text, sign: (x, y) => smallGlyph(look, x, y) }),
-  );
-  return legend([...marks.filter(([isUsed]) => isUsed).map(([, item]) => item), ...signs], width);
-}
-
 /** Builds the Network view. */
 export function networkView(input: PreviewInput): View {
   const { cluster, width } = input;
@@ -95,7 +60,8 @@ export function networkView(input: PreviewInput): View {
   if (buses.length === 0) return { block: legend([{ text: `${sentence.lead}.` }], width), sentence };
   const roles = rolesOf(input);
   const uplinks = uplinksOf(buses, input);
-  const fits = (groups: readonly ColumnGroup[]): boolean => uplinksWidth(uplinks) + leastWidthOf(buses, groups) <= width;
+  const fits = (groups: readonly ColumnGroup[]): boolean =>
+    uplinksWidth(uplinks) + leastWidthOf(buses, groups) <= width;
   const { groups, unfolded } = arrangeColumns(columnsOf(buses, roles, input), fits, input);
   const links = shownLinks(input);
   const areLinksDrawn = input.sites.length <= maxLinkedSites;
@@ -111,6 +77,6 @@ export function networkView(input: PreviewInput): View {
     ],
     7,
   );
-  const signs = legendOf(grid, withEffectColors(stack([picture, below], 0), input), width);
+  const signs = networkLegend(grid, withEffectColors(stack([picture, below], 0), input), width);
   return { block: withEffectColors(stack([picture, signs, below], 10), input), sentence };
 }

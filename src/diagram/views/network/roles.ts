@@ -8,7 +8,7 @@ import { append } from '../../../util/arrays';
 import { mergeAlike, type MergedEntry } from '../../filter/merge';
 import { ids } from '../../ids';
 import { joinDetails } from '../../labels';
-import { cardBlock, flow, markBlock, stack, type LayoutBlock } from '../../layout/blocks';
+import { cardBlock, flow, stack, type LayoutBlock } from '../../layout/blocks';
 import { detailStyle, layOutText, naturalWidth, type Card } from '../../layout/card';
 import { label } from '../../paint/marks';
 import { textWidth, wrapText } from '../../paint/text';
@@ -25,16 +25,24 @@ const maxAffected = 12;
 
 /** All sizes are in px. */
 const gap = 4;
+const nameGap = 2;
 const nameHeight = 16;
 
 /** Puts small blocks behind a caption, in as many rows as they need. */
-export function captionedLine(caption: string, blocks: readonly LayoutBlock[], width: number): LayoutBlock {
+export function captionedLine(
+  caption: string,
+  blocks: readonly LayoutBlock[],
+  width: number,
+  blockGap = gap,
+): LayoutBlock {
   const lines = wrapText(caption, width, detailStyle);
-  const captionWidth = Math.min(width, Math.ceil(textWidth(caption, detailStyle)));
-  const captionBlock = markBlock(captionWidth, lines.length * nameHeight, (x, y) =>
-    lines.map((line, index) => label(line, x, y + 12 + index * nameHeight)),
-  );
-  return flow([captionBlock, ...blocks], width, gap, gap);
+  const own = lines.length * nameHeight;
+  const place: LayoutBlock['place'] = (canvas, x, y, height = own) => {
+    const top = y + Math.floor((height - own) / 2);
+    canvas.marks.push(...lines.map((line, index) => label(line, x, top + 12 + index * nameHeight)));
+  };
+  const captionBlock = { width: Math.min(width, Math.ceil(textWidth(caption, detailStyle))), height: own, place };
+  return flow([captionBlock, ...blocks], width, blockGap, gap);
 }
 
 /** A card as wide as its text. */
@@ -83,7 +91,10 @@ function nameBlock(card: Card, isLast: boolean, maxWidth: number): LayoutBlock {
   const width = Math.min(maxWidth, naturalWidth(written));
   const text = layOutText(written, width);
   const size = { width, height: text.height };
-  return { ...size, place: (canvas, x, y) => canvas.cards.push({ ...card, ...size, style: 'name', x, y, text, marks: [] }) };
+  return {
+    ...size,
+    place: (canvas, x, y) => canvas.cards.push({ ...card, ...size, style: 'name', x, y, text, marks: [] }),
+  };
 }
 
 /** The card of a role with addresses, or of several roles. */
@@ -93,7 +104,12 @@ function roleCardBlock(card: Card, { members, toggle }: MergedEntry<Role>, input
   return fittedCard(withRoleEffect({ ...card, detail, list: undefined }, members, input), input.width);
 }
 
-function roleLine(network: Network | undefined, roles: readonly Role[], over: number, input: PreviewInput): LayoutBlock {
+function roleLine(
+  network: Network | undefined,
+  roles: readonly Role[],
+  over: number,
+  input: PreviewInput,
+): LayoutBlock {
   const scope = network ? ids.network(network.name) : 'no network';
   const areAffectedNamed = roles.filter(isRoleAffected).length <= maxAffected;
   const keep = (role: Role): boolean => areAffectedNamed && role.isAffected;
@@ -106,13 +122,14 @@ function roleLine(network: Network | undefined, roles: readonly Role[], over: nu
     const state = isDown && card.state === 'online' ? undefined : card.state;
     return { ...card, state, id: network && !entry.toggle ? `${scope}>${card.id}` : card.id };
   };
-  const hasCard = ({ toggle, members: [{ info }] }: MergedEntry<Role>): boolean =>
-    toggle !== undefined || (network !== undefined && info.machines.length === 0);
+  const hasCard = ({ toggle, members: [{ info, address }] }: MergedEntry<Role>): boolean =>
+    toggle !== undefined || address !== undefined || (network !== undefined && info.machines.length === 0);
   const named = entries.filter((entry) => !hasCard(entry));
   const names = named.map((entry) => nameBlock(cardOf(entry), entry === named.at(-1), input.width));
   const cards = entries.filter(hasCard).map((entry) => roleCardBlock(cardOf(entry), entry, input));
   const caption = network ? `On ${network.name}:` : 'Network not stated:';
-  return stack([captionedLine(caption, names, input.width), flow(cards, input.width, gap, gap)], gap);
+  if (names.length === 0) return captionedLine(caption, cards, input.width);
+  return stack([captionedLine(caption, names, input.width, nameGap), flow(cards, input.width, gap, gap)], gap);
 }
 
 /** Returns a line for each network that has roles, and one for the roles that name no network. */

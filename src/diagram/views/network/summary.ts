@@ -128,4 +128,3 @@ export function summarizeNetworks(cluster: Cluster): View['sentence'] {
     rest: heartbeats.length === 0 ? '; none carries heartbeats.' : `; heartbeats use ${alone(heartbeats)}.`,
   };
 }
-

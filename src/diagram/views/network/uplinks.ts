@@ -33,7 +33,9 @@ export function uplinksOf(buses: readonly Bus[], { cluster }: ViewInput): readon
     const positions = [to, ...some.map(({ from }) => from)];
     const first = Math.min(...positions);
     const last = Math.max(...positions);
-    const blocked = new Set(taken.filter((other) => other.first <= last && first <= other.last).map(({ lane }) => lane));
+    const blocked = new Set(
+      taken.filter((other) => other.first <= last && first <= other.last).map(({ lane }) => lane),
+    );
     let lane = 0;
     while (blocked.has(lane)) lane++;
     taken.push({ lane, first, last });
