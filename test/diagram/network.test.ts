@@ -29,7 +29,7 @@ const captionsOf = ({ drawing }: Diagram): readonly string[] =>
     .filter(({ key }) => key === 'marks')
     .flatMap((marks) => Array.from(toSvgText(marks).matchAll(/>([^<]+)<\/text>/g), ([, text = '']) => text));
 
-const onePath = rightCables.replace('    adapter NIC4 { switch = SAN2  networks = [iSCSI-B] }\n', '');
+const onePath = rightCables.replace('[iSCSI-A, iSCSI-B]', '[iSCSI-A]');
 const uncabledStorage = `network LAN  network A { role = none }  network B { role = none }
 node H1  node H2 { networks = [LAN, A] }  storage Array { kind = iscsi  networks = [A, B] }`;
 

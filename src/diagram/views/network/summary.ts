@@ -97,9 +97,9 @@ export function summarizeCabling(cluster: Cluster): View['sentence'] {
 /** Heartbeats need a second node on the network, unless they are routed between nodes that have no common network. */
 function heartbeatNetworks(cluster: Cluster): readonly Network[] {
   const allowed = cluster.networks.all.filter(carriesHeartbeats);
-  const isRouted = (one: ClusterNode, other: ClusterNode): boolean =>
+  const isRouted = (node: ClusterNode, other: ClusterNode): boolean =>
     allowed.some((own) => isConnected(other, own)) &&
-    !allowed.some((both) => isConnected(one, both) && isConnected(other, both));
+    !allowed.some((both) => isConnected(node, both) && isConnected(other, both));
   const nodes = cluster.nodes.all;
   if (nodes.length < 2) return allowed;
   return allowed.filter((network) => {
