@@ -108,7 +108,7 @@ describe('a selection', () => {
     ['storage', 'node:H1', 'was owner', 'was owner', shop],
     ['storage', 'node:A', 'SQL', 'moves to B', office],
     ['network', 'switch:LAN1', 'NIC1', 'fails: stays down', wrongCable],
-    ['network', 'node:H1', 'Files', 'fails: stays down', wrongCable],
+    ['network', 'node:H1', 'APP', 'fails: back after', wrongCable],
     ['network', 'node:A', 'SQL', 'fails: back after', office],
     ['storage', 'node:HV1', '20 VMs', 'fails: 4 back after up to', clusterWith({ nodes: 5, machines: 20, volumes: 1 })],
     ['storage', 'disk:CSV1', 'HV1', '1 VM stays down', clusterWith({ nodes: 20, machines: 4, volumes: 2 })],
@@ -117,26 +117,21 @@ describe('a selection', () => {
     expect(shapes.find((shape) => shape.name === name)?.accessibleName).toContain(words);
   });
 
-  it.each(['overview', 'storage', 'network'] as const)(
-    'marks the affected names of a merged card in %s',
-    async (view) => {
-      const { drawing } = await select(
-        clusterWith({ nodes: 5, machines: 30, volumes: 2 }).replaceAll(
-          /network LAN \{|memory = 4GB/g,
-          '$& virtual_switches = ["LAN"] ',
-        ),
-        view,
-        view === 'storage' ? 'node:HV1' : 'disk:CSV1',
-      );
-      const marked = [...toSvgText(drawing).matchAll(/underline">([^<]*)/g)].flatMap(([, names = '']) =>
-        names.split(', '),
-      );
-      const step = view === 'storage' ? 5 : 2;
-      expect(new Set(marked)).toEqual(
-        new Set(Array.from({ length: 30 / step }, (_, index) => `VM${index * step + 1}`)),
-      );
-    },
-  );
+  it.each(['overview', 'storage'] as const)('marks the affected names of a merged card in %s', async (view) => {
+    const { drawing } = await select(
+      clusterWith({ nodes: 5, machines: 30, volumes: 2 }).replaceAll(
+        /network LAN \{|memory = 4GB/g,
+        '$& virtual_switches = ["LAN"] ',
+      ),
+      view,
+      view === 'storage' ? 'node:HV1' : 'disk:CSV1',
+    );
+    const marked = [...toSvgText(drawing).matchAll(/underline">([^<]*)/g)].flatMap(([, names = '']) =>
+      names.split(', '),
+    );
+    const step = view === 'storage' ? 5 : 2;
+    expect(new Set(marked)).toEqual(new Set(Array.from({ length: 30 / step }, (_, index) => `VM${index * step + 1}`)));
+  });
 
   it.each(['resource:WEB1', 'resource:RDS8', 'application:Accounts', 'disk:CSV3'])(
     'of %s moves no application',

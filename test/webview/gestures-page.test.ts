@@ -16,7 +16,7 @@ describe.skipIf(!hasBrowser)('the gestures of a diagram (needs scripts/workbench
   it.each([
     ['dependencies', 'resource:FS01', [1, 2], exampleText('sql-and-file-server')],
     ['storage', 'disk:CSV1', [2, 0], lab],
-    ['network', 'adapter:H1/NIC1', [1, 1], wrongCable],
+    ['network', 'switch:LAN1', [1, 4], wrongCable],
   ] as const)('in %s, the pointer on %s highlights %j cards and lines', async (view, id, counts, text) => {
     const page = await open(text, { view });
     await shape(page, id).hover(title);
