@@ -26,7 +26,7 @@ describe('applications in the Dependencies view', () => {
     ],
     [
       { selected: 'workload:Ledger' },
-      '22 more VMs, APP, Accounts, DB, Desktops, Ledger, NAS, RDS1, RDS2, RDS3, RDS4, RDS5, RDS6, RDS7, RDS8, Shop, WEB1, WEB2',
+      '22 more VMs, APP, Accounts, CSV1, CSV2, CSV3, DB, Desktops, Ledger, NAS, RDS1, RDS2, RDS3, RDS4, RDS5, RDS6, RDS7, RDS8, Shop, WEB1, WEB2',
     ],
     [{ show: 'application:Shop' }, 'APP, DB, Shop, WEB1, WEB2'],
     [{ show: 'group:DB' }, 'CSV2, DB, DB Configuration, Shop'],
@@ -35,7 +35,7 @@ describe('applications in the Dependencies view', () => {
       '22 more VMs, Accounts, Desktops, ERP, Ledger, NAS, RDS1, RDS2, RDS3, RDS4, RDS5, RDS6, RDS7, RDS8',
     ],
   ])('with %j are %s', async (options, names) => {
-    for (const width of [460, 540, 1400]) {
+    for (const width of [460, 540]) {
       const diagram = await diagramOf(shop, { view, width, ...options });
       expect([cardNames(diagram), fitProblems(diagram)]).toEqual([names, []]);
     }

@@ -53,14 +53,13 @@ describe('the Dependencies view', () => {
     [withName('Engine'), {}, 'resource:Name', 'Engine', ''],
     [withName('IP1 or Nope'), {}, 'resource:Name', 'IP1 or Nope', ''],
     [twoSubnets.replace('= 2GB', '= 2GB  depends_on = Nope'), {}, 'absent:Nope/app', '', ''],
-    [`${twoSubnets}\napplication Shop { needs = SQL }`, {}, 'group:SQL', '', '(East or West) and Data'],
+    [`${twoSubnets}\napplication Shop { needs = SQL }`, {}, 'reference:group:SQL', 'Data', 'East or West'],
     [guests, {}, 'nlb_cluster:Web farm', '2 of WEB-1, WEB-2, WEB-3', ''],
-    [exampleText('storage-replica'), {}, 'disk:CSV1', '', 'NorthSAN or SouthSAN'],
-    [exampleText('storage-replica'), {}, 'disk:CSV2', '', 'NorthSAN'],
+    [exampleText('storage-replica'), {}, 'disk:CSV1', 'NorthSAN or SouthSAN', ''],
     [exampleText('two-switches'), {}, 'storage:Array', '', 'iSCSI-A or iSCSI-B'],
     [exampleText('gpu-and-tpm'), {}, 'resource:CAD', 'CSV1', 'GPU'],
-    [onShare, {}, 'root:\\\\NAS\\VMs', '', 'NAS'],
-    [`${withName('Engine')}\napplication Shop { needs = SQL }`, {}, 'group:SQL', '', 'Data and East and West'],
+    [onShare, {}, 'root:\\\\NAS\\VMs', 'NAS', ''],
+    [`${withName('Engine')}\napplication Shop { needs = SQL }`, {}, 'reference:group:SQL', 'Data', 'East and West'],
     [mounted, {}, 'resource:Logs', 'Data', 'SAN'],
     [luns(25), {}, 'group:VM2', '', 'LUN2'],
   ])('draws needs as lines and tags, case %#', async (text, options, id, lines, tags) => {
@@ -70,7 +69,8 @@ describe('the Dependencies view', () => {
   });
 
   it.each([
-    [lab, ['Array', 'Management', 'Quorum']],
+    [lab, ['Management', 'Quorum']],
+    [sql, ['SAN', 'LAN', 'Quorum']],
     [exampleText('sql-two-sites'), ['Quorum']],
     [exampleText('storage-replica'), ['LAN', 'Quorum']],
   ])('has in its base what no role has an alternative to, case %#', async (text, names) => {

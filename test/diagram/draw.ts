@@ -1,5 +1,7 @@
 /** Draws designs the way the server does. */
 
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { designFailures } from '../../src/analysis/tolerance/single-faults';
 import { checkDesign } from '../../src/checks/check';
 import { inputOfActions } from '../../src/cli/commands/common';
 import type { Diagram, DiagramOptions, Shape, ViewName } from '../../src/diagram/diagram';
@@ -15,6 +17,8 @@ import { sourceAtStart, sourceInRun } from '../../src/presentation/diagram-sourc
 import { inlineLayout } from '../../src/diagram/layout/engine';
 import { Statuses } from '../../src/run/status/statuses';
 import { simulate } from '../../src/simulation/simulate';
+import { lossesOfDesign } from '../../src/presentation/tolerance/losses';
+import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf } from '../support/design';
 
 /** The views that show the roles of every design. The Network view only shows those on a node or network. */
@@ -32,6 +36,13 @@ export function draw(source: DiagramSource, options: Options, preview?: FailureP
 export function sourceOf(text: string): DiagramSource {
   const design = designOf(text);
   return sourceAtStart(design.cluster, checkDesign(design));
+}
+
+/** The same with the outcomes of its single failures. */
+export function sourceWithLosses(text: string): DiagramSource {
+  const source = sourceOf(text);
+  const { results } = runToEnd(designFailures(new FailureSimulator(source.cluster)));
+  return { ...source, losses: lossesOfDesign(source.cluster, results) };
 }
 
 export function diagramOf(text: string, options: Options): Promise<Diagram> {

@@ -64,7 +64,7 @@ describe('a selection', () => {
     ['dependencies', 'resource:IP1', '', 'Agent Engine Name SQL', 'East'],
     ['dependencies', 'resource:IP2', '', '', 'West'],
     ['dependencies', 'disk:CSV', 'Shop VM', '', 'SAN'],
-    ['dependencies', 'resource:VM', '', 'Shop', 'SAN'],
+    ['dependencies', 'resource:VM', '', 'Shop', 'CSV SAN'],
     ['storage', 'disk:Log', 'SQL', '', 'SAN'],
     ['storage', 'disk:CSV', 'VM', '', 'SAN'],
     ['storage', 'storage:SAN', 'CSV Data Log SQL VM', '', ''],

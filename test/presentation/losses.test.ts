@@ -1,17 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { FailureSimulator } from '../../src/analysis/failures/simulator';
-import { designFailures } from '../../src/analysis/tolerance/single-faults';
 import { detailStyle } from '../../src/diagram/layout/card';
 import { textWidth } from '../../src/diagram/paint/text';
 import { minLossWidth, type Losses } from '../../src/diagram/views/losses';
-import { lossesOfDesign } from '../../src/presentation/tolerance/losses';
-import { runToEnd } from '../../src/util/slices';
+import { sourceWithLosses } from '../diagram/draw';
 import { exampleText } from '../diagram/examples';
-import { clusterOf } from '../support/design';
 
 function lossesIn(text: string): Losses {
-  const cluster = clusterOf(text);
-  return lossesOfDesign(cluster, runToEnd(designFailures(new FailureSimulator(cluster))).results);
+  return sourceWithLosses(text).losses ?? { ofElement: new Map(), ofApplication: new Map() };
 }
 
 const withMail = `${exampleText('two-switches')}\napplication Post { needs = MAIL }`;
@@ -43,9 +38,9 @@ describe('what a card says about its failure', () => {
 
 describe('the single failures that keep an application down', () => {
   it.each([
-    [withMail, 'application:Post', 'It stays down if CSV1 or Array fails.', ['disk:CSV1', 'storage:Array']],
-    [withoutFiles, 'application:Shop', 'It stays down if SAN fails; not all is tested.', ['storage:SAN']],
-  ])('are named in a sentence (%#)', (text, id, sentence, elements) => {
-    expect(lossesIn(text).ofApplication.get(id)).toEqual({ sentence, elements });
+    [withMail, 'application:Post', 'stays down if CSV1 or Array fails', ['disk:CSV1', 'storage:Array']],
+    [withoutFiles, 'application:Shop', 'stays down if SAN fails; not all is tested', ['storage:SAN']],
+  ])('are named in a sentence (%#)', (text, id, predicate, elements) => {
+    expect(lossesIn(text).ofApplication.get(id)).toEqual({ predicate, elements });
   });
 });

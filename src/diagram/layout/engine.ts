@@ -11,7 +11,10 @@ export interface LayoutGraph {
   /** Boxes to which no arrow leads are in the first layer. */
   readonly hasSourcesFirst: boolean;
   readonly boxes: readonly (readonly [width: number, height: number])[];
-  readonly arrows: readonly (readonly [from: number, to: number])[];
+  /** A distinct arrow only shares its end with other distinct ones. */
+  readonly arrows: readonly (readonly [from: number, to: number, isDistinct?: boolean])[];
+  /** Of the orders with the fewest crossings, it takes the one that is closest to that of the boxes. */
+  readonly keepsOrder?: boolean | undefined;
   /** The boxes of each layer, from the top. Without it, the engine chooses the layers. */
   readonly layers?: readonly (readonly number[])[] | undefined;
 }
@@ -75,7 +78,7 @@ const sides = { DOWN: ['SOUTH', 'NORTH'], RIGHT: ['EAST', 'WEST'] } as const;
  * The arrows of a box leave it together. Arrows only arrive together if their boxes have the same targets: any other
  * shared line would suggest an arrow that does not exist.
  */
-function toElk({ direction, isCompact, hasSourcesFirst, boxes, arrows, layers }: LayoutGraph): ElkNode {
+function toElk({ direction, isCompact, hasSourcesFirst, boxes, arrows, layers, keepsOrder }: LayoutGraph): ElkNode {
   const [exit, entry] = sides[direction];
   const ports = boxes.map(() => new Map<string, ElkPort>());
   const portOf = (box: number, side: string, name = ''): string => {
@@ -83,7 +86,7 @@ function toElk({ direction, isCompact, hasSourcesFirst, boxes, arrows, layers }:
     ports[box]?.set(id, { id, layoutOptions: { 'elk.port.side': side } });
     return id;
   };
-  const targets = boxes.map((_, box) => arrows.flatMap(([from, to]) => (from === box ? to : [])).sort());
+  const targets = boxes.map((_, box) => arrows.flatMap(([from, ...end]) => (from === box ? end.join() : [])).sort());
   const edges = arrows.map(([from, to], index) => ({
     id: `arrow${index}`,
     sources: [portOf(from, exit)],
@@ -109,6 +112,7 @@ function toElk({ direction, isCompact, hasSourcesFirst, boxes, arrows, layers }:
     'elk.layered.cycleBreaking.strategy': layers ? 'INTERACTIVE' : 'GREEDY',
     'elk.layered.layering.strategy': layers ? 'INTERACTIVE' : 'NETWORK_SIMPLEX',
     'elk.layered.nodePlacement.strategy': isCompact ? 'SIMPLE' : 'BRANDES_KOEPF',
+    'elk.layered.considerModelOrder.crossingCounterNodeInfluence': keepsOrder === true ? '0.001' : '0',
   };
   return { id: 'graph', layoutOptions: { ...layoutOptions, ...own }, children, edges };
 }

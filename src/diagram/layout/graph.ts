@@ -1,25 +1,29 @@
 /** Lays out a graph of boxes for a width. */
 
+import { sumBy } from '../../util/arrays';
 import { cardBlock, type LayoutBlock, type Line } from './blocks';
 import { naturalWidth, type Card } from './card';
 import { countCrossings } from './crossings';
-import { layerGap, type GraphLayout, type LayoutEngine, type LayoutGraph } from './engine';
+import { boxGap, layerGap, type GraphLayout, type LayoutEngine, type LayoutGraph } from './engine';
+import { wrappedLayers } from './layers';
 import { allOfThese, boxBlock, widthOfBox, type CardBox } from './tagged-card';
 
 /** An arrow between two nodes, by their indexes. */
 export interface GraphArrow extends Pick<Line, 'style' | 'emphasis'> {
   readonly from: number;
   readonly to: number;
+  /** It means something else than the other arrows of its node. */
+  readonly isDistinct?: boolean;
 }
 
-export interface BoxGraph extends Pick<LayoutGraph, 'hasSourcesFirst' | 'layers'> {
+export interface BoxGraph extends Pick<LayoutGraph, 'hasSourcesFirst' | 'layers' | 'keepsOrder'> {
   /** A plain card is a gate. A function lays out its own block, up to a width. */
   readonly nodes: readonly (CardBox | Card | ((maxWidth: number) => LayoutBlock))[];
   readonly arrows: readonly GraphArrow[];
 }
 
 /** Texts wrap in a box that would be wider than `maxBoxWidth` px. */
-interface Arrangement {
+export interface Arrangement {
   readonly direction: LayoutGraph['direction'];
   readonly maxBoxWidth: number;
   readonly isCompact?: boolean;
@@ -57,12 +61,8 @@ function trivialLayout({ boxes: [upper, lower, third], arrows }: LayoutGraph): G
   };
 }
 
-export async function arrangeGraph(
-  { nodes, arrows, hasSourcesFirst, layers }: BoxGraph,
-  { direction, maxBoxWidth, isCompact = false }: Arrangement,
-  engine: LayoutEngine,
-): Promise<LayoutBlock & GraphLayout> {
-  const blocks = nodes.map((node, index) => {
+function blocksOf({ nodes, arrows }: BoxGraph, { direction, maxBoxWidth }: Arrangement): readonly LayoutBlock[] {
+  return nodes.map((node, index) => {
     if (typeof node === 'function') return node(maxBoxWidth);
     if (!('rows' in node)) return cardBlock(node, Math.max(36, naturalWidth(node)));
     // A line at the side of a box would seem to belong to one row.
@@ -70,13 +70,40 @@ export async function arrangeGraph(
     const box = hasSideLine && node.rows.length > 1 ? { ...node, heading: node.heading ?? allOfThese } : node;
     return boxBlock(box, widthOfBox(box, maxBoxWidth));
   });
+}
+
+/** Estimates the size of a graph from its layers, without the engine. Lines that bend or pass a layer add to it. */
+export function leastSizeOf(graph: BoxGraph, arrangement: Arrangement): Pick<LayoutBlock, 'width' | 'height'> {
+  const blocks = blocksOf(graph, arrangement);
+  const widths = blocks.map(({ width }) => width);
+  const layers = wrappedLayers(widths, graph.arrows, Infinity).map((layer) =>
+    layer.flatMap((box) => blocks[box] ?? []),
+  );
+  const alongLayer = (size: 'width' | 'height'): number =>
+    Math.max(...layers.map((layer) => sumBy(layer, (block) => block[size] + boxGap) - boxGap));
+  const acrossLayers = (size: 'width' | 'height'): number =>
+    sumBy(layers, (layer) => Math.max(...layer.map((block) => block[size])) + layerGap) - layerGap;
+  return arrangement.direction === 'DOWN'
+    ? { width: alongLayer('width'), height: acrossLayers('height') }
+    : { width: acrossLayers('width'), height: alongLayer('height') };
+}
+
+export async function arrangeGraph(
+  boxGraph: BoxGraph,
+  arrangement: Arrangement,
+  engine: LayoutEngine,
+): Promise<LayoutBlock & GraphLayout> {
+  const { arrows, hasSourcesFirst, layers, keepsOrder } = boxGraph;
+  const { direction, isCompact = false } = arrangement;
+  const blocks = blocksOf(boxGraph, arrangement);
   const graph: LayoutGraph = {
     direction,
     isCompact,
     hasSourcesFirst,
     layers,
+    keepsOrder,
     boxes: blocks.map(({ width, height }) => [width, height]),
-    arrows: arrows.map(({ from, to }) => [from, to]),
+    arrows: arrows.map(({ from, to, isDistinct }) => (isDistinct === true ? [from, to, true] : [from, to])),
   };
   const layout = trivialLayout(graph) ?? (await engine.layout(graph));
   const inReadingOrder = layout.corners

@@ -2,9 +2,8 @@
 
 import { sumBy } from '../../util/arrays';
 import { boxGap } from './engine';
-import type { GraphArrow } from './graph';
 
-type Arrows = readonly Pick<GraphArrow, 'from' | 'to'>[];
+type Arrows = readonly { readonly from: number; readonly to: number }[];
 
 /** What an arrow takes of a layer that it passes. */
 const passingWidth = 11;

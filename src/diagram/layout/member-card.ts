@@ -35,14 +35,14 @@ const glyphWidth = 21;
 /** How much of the space of its glyph a heading can use for words. */
 const spaceOfGlyph = 17;
 
-function widthOfRow(member: MemberRow): number {
-  if ('rows' in member) return groupIndent + widthOfRows(member.rows);
+function widthOfRow(member: MemberRow, growsForTags: boolean): number {
+  if ('rows' in member) return groupIndent + widthOfRows(member.rows, growsForTags);
   const [firstTag] = tagBlocks(member, Number.MAX_SAFE_INTEGER);
-  return nameWidth({ ...member, style: 'member' }) + (firstTag?.width ?? 0);
+  return nameWidth({ ...member, style: 'member' }) + (growsForTags ? (firstTag?.width ?? 0) : 0);
 }
 
-function widthOfRows(rows: readonly MemberRow[]): number {
-  return rows.reduce((widest, member) => Math.max(widest, widthOfRow(member)), 0);
+function widthOfRows(rows: readonly MemberRow[], growsForTags: boolean): number {
+  return rows.reduce((widest, member) => Math.max(widest, widthOfRow(member, growsForTags)), 0);
 }
 
 function leastWidthOfRows(rows: readonly MemberRow[]): number {
@@ -122,10 +122,15 @@ function layOutHeading(heading: TaggedCard, width: number): Pick<Card, 'stateTex
   return { text: { ...text, height: usual.height } };
 }
 
-/** The `usualDetail` of the title is the tier. */
-export function memberCardBlock(title: TaggedCard, rows: readonly MemberRow[], maxWidth: number): LayoutBlock {
+/** The `usualDetail` of the title is the tier. Without `growsForTags`, tags that do not fit go below the names. */
+export function memberCardBlock(
+  title: TaggedCard,
+  rows: readonly MemberRow[],
+  maxWidth: number,
+  growsForTags: boolean,
+): LayoutBlock {
   const heading: TaggedCard = { ...title, style: 'application', bold: true };
-  const wanted = Math.max(minWidth, widthOfHeading(heading), widthOfRows(rows) + 2 * inset);
+  const wanted = Math.max(minWidth, widthOfHeading(heading), widthOfRows(rows, growsForTags) + 2 * inset);
   const least = Math.min(maxWidthForWords, Math.max(wordWidth(heading), leastWidthOfRows(rows) + 2 * inset));
   const roundUp = (size: number): number => Math.ceil(size / widthStep) * widthStep;
   const width = Math.min(least > maxWidth ? roundUp(least) : maxWidth, roundUp(wanted));

@@ -1,18 +1,33 @@
 /** Cards with tags below their names, and boxes whose rows are such cards. All sizes are in px. */
 
+import { formatRounded } from '../../model/duration';
 import { sumBy } from '../../util/arrays';
 import { formatSome } from '../../util/text';
+import { icon } from '../paint/icons';
 import { label, stroke } from '../paint/marks';
-import { stateLook } from '../paint/states';
+import { stateGlyph, stateLook, type StateLook } from '../paint/states';
 import { textWidth, wrapText } from '../paint/text';
 import { panelInk } from '../paint/theme';
 import { element } from '../paint/tree';
+import { effectWords } from '../preview';
+import { minLossWidth, withLoss, type Losses } from '../views/losses';
 import { cardBlock, flow, space, stack, wrapRows, type LayoutBlock } from './blocks';
-import { detailStyle, layOutText, lineHeight, listInset, nameWidth, naturalWidth, type Card } from './card';
+import { detailGap, detailStyle, layOutText, lineHeight, listInset, nameWidth, naturalWidth, type Card } from './card';
 
 /** `caption` is what is written for the element, such as "after DB". */
 export interface TagPart extends Card {
   readonly caption: string;
+}
+
+/** The detail of a card as a line across its whole width, which says what its failure stops once that is known. */
+export interface LossLine {
+  /** The id of the element in `losses`. */
+  readonly id: string;
+  readonly losses: Losses | undefined;
+  /** How wide the card wants to be for it. */
+  readonly cardWidth: number;
+  /** What the card says besides, such as its site. */
+  readonly note: string | undefined;
 }
 
 export interface TaggedCard extends Card {
@@ -22,6 +37,11 @@ export interface TaggedCard extends Card {
   readonly reservedDetail?: string | undefined;
   /** The detail without a selection. It sets the width, so that a click does not rearrange the graph. */
   readonly usualDetail?: string | undefined;
+  readonly lossLine?: LossLine | undefined;
+  /**
+   * Makes it a narrow row, whose glyph takes the place of its icon. Its detail is only written if it has a `detailPlace`.
+   */
+  readonly narrow?: { readonly sign: StateLook | undefined } | undefined;
 }
 
 export interface CardBox {
@@ -35,6 +55,12 @@ export const allOfThese = 'All of these';
 
 /** Space left and right of the detail and the tags. */
 const indent = { left: 29, right: 5 } as const;
+const lossIndent = 7;
+const narrowIndent = { left: 25, right: 2 } as const;
+/** This holds a duration such as "5 min 41 s". */
+const minNarrowText = 64;
+const narrowRowHeight = 19;
+const narrowNameStyle = { size: 12 } as const;
 const tagGap = 4;
 const minWidth = 104;
 const listWidth = { min: 160, max: 400, perName: 8 } as const;
@@ -46,20 +72,37 @@ const rowInset = 2;
 const rowGap = 3;
 const headingHeight = 18;
 
+/** The widths of a card with a loss line. */
+export const lossCardWidths = { min: lossIndent + minLossWidth + indent.right, usual: 160, withNames: 224 } as const;
+
 function detailWidth(text: string): number {
   return Math.ceil(textWidth(text, detailStyle));
 }
 
-/** Returns the width at which no text of a card wraps. */
+function tagWidths({ tags = [] }: TaggedCard): readonly number[] {
+  return tags.flat().map((part) => naturalWidth({ ...part, name: part.caption }));
+}
+
+/** Returns the detail for which a card keeps space. */
+function reservedDetailOf({ detail = '', usualDetail = detail, reservedDetail = usualDetail }: TaggedCard): string {
+  return reservedDetail;
+}
+
+function widthOfNarrowRow(card: TaggedCard): number {
+  const name = Math.ceil(textWidth(card.name, narrowNameStyle));
+  const detail = card.detailPlace === undefined ? 0 : detailWidth(reservedDetailOf(card));
+  const text = card.detailPlace === 'behind' ? name + detailGap + detail : Math.max(name, detail);
+  return narrowIndent.left + Math.max(minNarrowText, text, ...tagWidths(card)) + narrowIndent.right;
+}
+
+/** Returns the width at which no text of a card wraps. A loss line has the width that it asks for. */
 function widthOfCard(card: TaggedCard): number {
-  const { detail = '', usualDetail = detail, reservedDetail = usualDetail, tags = [] } = card;
+  if (card.narrow) return widthOfNarrowRow(card);
   const margin = indent.left + indent.right;
-  const parts = [
-    detailWidth(reservedDetail),
-    ...tags.flat().map((part) => naturalWidth({ ...part, name: part.caption })),
-  ];
+  const parts = [...(card.lossLine ? [] : [detailWidth(reservedDetailOf(card))]), ...tagWidths(card)];
   const inOneLine = margin - tagGap + sumBy(parts, (part) => part + tagGap);
-  return Math.max(minWidth, nameWidth(card), margin + Math.max(...parts), Math.min(maxWidthForTags, inOneLine));
+  const least = card.lossLine?.cardWidth ?? minWidth;
+  return Math.max(least, nameWidth(card), margin + Math.max(...parts), Math.min(maxWidthForTags, inOneLine));
 }
 
 /** Returns a block for each tag, of at most `width`. */
@@ -74,9 +117,72 @@ export function tagBlocks({ tags = [] }: TaggedCard, width: number): readonly La
   return tags.map((parts) => flow(parts.map(blockOf), width, 0, 0));
 }
 
+/** Returns what a narrow row says if its detail does not fit. */
+function shortDetailOf({ effect, state }: Card): string {
+  if (!effect) return stateLook(state)?.word ?? '';
+  return effect.outage_ms === undefined ? effectWords[effect.level] : formatRounded(effect.outage_ms);
+}
+
+function narrowRowBlock(card: TaggedCard, sign: StateLook | undefined, width: number): LayoutBlock {
+  const { name, kind, detail = '', detailPlace, detailColor: color = 'muted' } = card;
+  const { left, right } = narrowIndent;
+  const available = width - left - right;
+  const names = wrapText(name, available, narrowNameStyle);
+  const baselineOf = (line: number): number => lineHeight * (line + 1);
+  const isBelow = detailPlace === 'below';
+  const room = isBelow ? available : available - textWidth(names.at(-1) ?? '', narrowNameStyle) - detailGap;
+  const choices = detailPlace === undefined ? [] : [detail, shortDetailOf(card)];
+  const written = choices.filter((text) => textWidth(text, detailStyle) <= room).slice(0, 1);
+  const marks = [
+    sign ? stateGlyph(sign, 5, 3, panelInk) : icon(kind, 4, 2, 'text', panelInk),
+    ...names.map((text, line) =>
+      element('text', { x: left, y: baselineOf(line), 'font-size': narrowNameStyle.size, fill: panelInk('text') }, [
+        text,
+      ]),
+    ),
+    ...written.map((text) =>
+      isBelow
+        ? label(text, left, baselineOf(names.length), { color })
+        : label(text, width - right, baselineOf(names.length - 1), { color, anchor: 'end' }),
+    ),
+  ];
+  const top = narrowRowHeight + lineHeight * (isBelow ? names.length : names.length - 1);
+  const tags = flow(tagBlocks(card, available), available, tagGap, 2);
+  const height = tags.height > 0 ? top + tags.height + 2 : top;
+  const place: LayoutBlock['place'] = (canvas, x, y) => {
+    canvas.cards.push({ ...card, x, y, width, height, text: undefined, marks });
+    tags.place(canvas, x + left, y + top);
+  };
+  return { width, height, place };
+}
+
+/** Its size is that for the usual detail, so that it stays the same when the outcomes arrive. */
+function lossCardBlock(usual: TaggedCard, { id, losses, note }: LossLine, width: number): LayoutBlock {
+  const lineWidth = width - lossIndent - indent.right;
+  const card = withLoss(usual, losses, lineWidth, id);
+  const text = layOutText({ ...card, detail: note }, width);
+  const lineCount = wrapText(reservedDetailOf(usual), lineWidth, detailStyle).length;
+  const top = text.height - 4;
+  const marks = wrapText(card.detail ?? '', lineWidth, detailStyle)
+    .slice(0, lineCount)
+    .map((line, index) =>
+      label(line, lossIndent, top + 11 + index * lineHeight, { color: card.detailColor ?? 'muted' }),
+    );
+  const tags = flow(tagBlocks(card, lineWidth), lineWidth, tagGap, 2);
+  const tagsTop = top + lineCount * lineHeight + 3;
+  const own = tags.height > 0 ? tagsTop + tags.height + 4 : tagsTop;
+  const place: LayoutBlock['place'] = (canvas, x, y, height = own) => {
+    canvas.cards.push({ ...card, x, y, width, height, text, marks });
+    tags.place(canvas, x + lossIndent, y + tagsTop);
+  };
+  return { width, height: own, place };
+}
+
 /** A card with its detail and tags below its name. A detail that exceeds the space kept for it gives way to the state. */
 export function taggedCardBlock(card: TaggedCard, width: number): LayoutBlock {
   if (card.list) return cardBlock(card, width);
+  if (card.narrow) return narrowRowBlock(card, card.narrow.sign, width);
+  if (card.lossLine) return lossCardBlock(card, card.lossLine, width);
   const { detail = '', reservedDetail = detail } = card;
   const available = width - indent.left - indent.right;
   const title = layOutText({ ...card, detail: undefined }, width);

@@ -67,13 +67,18 @@ const storageKinds: Readonly<Record<Storage['values']['kind'], string>> = {
   third_party: 'third party',
 };
 
+/** Returns a text such as "iSCSI"; undefined if the design does not state the kind. */
+export function describeStorageKind(storage: Storage, { cluster }: ViewInput): string | undefined {
+  return isStated(cluster, storage, 'kind') ? storageKinds[storage.values.kind] : undefined;
+}
+
 export function storageCard(storage: Storage, input: ViewInput): Card {
-  const { name, values } = storage;
+  const { name } = storage;
   const state = input.statuses.infrastructure.storageState(storage);
   const site = input.cluster.sites.get(siteOf(input.cluster, storage));
   return {
     ...elementCard(ids.storage(name), 'storage', name, state),
-    detail: joinDetails(isStated(input.cluster, storage, 'kind') ? storageKinds[values.kind] : undefined, site?.name),
+    detail: joinDetails(describeStorageKind(storage, input), site?.name),
   };
 }
 

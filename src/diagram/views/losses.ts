@@ -26,8 +26,8 @@ export interface Losses {
 export interface ApplicationLosses {
   /** Their ids. */
   readonly elements: readonly string[];
-  /** Such as "It stays down if CSV1 or SAN fails." */
-  readonly sentence: string;
+  /** Follows the name of the application, such as "stays down if CSV1 or SAN fails". */
+  readonly predicate: string;
 }
 
 /** In px. A line of this width holds the shortest wording of every outcome. */

@@ -5,6 +5,7 @@ import type { LayoutEngine } from '../../diagram/layout/engine';
 import { element, type Tree } from '../../diagram/paint/tree';
 import { drawImage, type DiagramImage } from '../../diagram/image';
 import type { VerticalSpan } from '../../diagram/spans';
+import type { Losses } from '../../diagram/views/losses';
 import type { Cluster } from '../../model/cluster';
 import { sourceAtStart } from '../diagram-source';
 import type { ReportDocument } from './document';
@@ -51,8 +52,9 @@ export async function drawDiagrams(
   cluster: Cluster,
   report: ReportDocument,
   layout: LayoutEngine,
+  losses?: Losses,
 ): Promise<ReportDiagrams> {
-  const source = sourceAtStart(cluster);
+  const source = { ...sourceAtStart(cluster), losses };
   const diagrams: ReportDiagrams = {};
   for (const { diagram: view } of report.sections.flatMap(({ sections = [] }) => sections))
     if (view)

@@ -34,6 +34,7 @@ import { describeRedCell } from '../tolerance/report';
 import { reportAssumptions } from './appendix';
 import { clusterReport, type ReportSource } from './content';
 import { reportSection } from './document';
+import { lossesOfDesign } from '../tolerance/losses';
 import { drawDiagrams } from './diagrams';
 import { failbackSections } from './failback';
 import type { SizingWithGain } from './order';
@@ -123,7 +124,9 @@ export async function writeReport(
 ): Promise<string> {
   const report = clusterReport(source);
   if (format === 'markdown') return markdownReport(report, origin);
-  return htmlReport(report, await drawDiagrams(source.design.cluster, report, layout), origin);
+  const { cluster } = source.design;
+  const losses = lossesOfDesign(cluster, source.failures.results);
+  return htmlReport(report, await drawDiagrams(cluster, report, layout, losses), origin);
 }
 
 /** Simulates the single failures of a design, and writes its runbook as Markdown. */

@@ -73,10 +73,9 @@ function lossText(result: SingleFault, total: number): LossText {
 
 function describeFatalFaults(fatal: readonly Fault[], untested: readonly Fault[]): string {
   const some = (faults: readonly Fault[]): string => formatSome(faults.map(formatFailed), maxNamedFaults, 'or');
-  if (fatal.length > 0)
-    return `It stays down if ${some(fatal)} fails${untested.length > 0 ? '; not all is tested' : ''}.`;
-  if (untested.length > 0) return `It is not tested whether it stays down if ${some(untested)} fails.`;
-  return 'No single failure that was tried keeps it down.';
+  if (fatal.length > 0) return `stays down if ${some(fatal)} fails${untested.length > 0 ? '; not all is tested' : ''}`;
+  if (untested.length > 0) return `is not tested against the failure of ${some(untested)}`;
+  return 'survives every single failure that was tried';
 }
 
 function lossesOfApplication(name: string, results: readonly SingleFault[]): ApplicationLosses {
@@ -85,12 +84,12 @@ function lossesOfApplication(name: string, results: readonly SingleFault[]): App
     return effect ? { ...effect, fault } : [];
   });
   if (cases.some(({ isDownAnyway }) => isDownAnyway))
-    return { elements: [], sentence: 'It is down even without a failure.' };
+    return { elements: [], predicate: 'is down even without a failure' };
   const fatal = cases.filter(({ outage_ms }) => outage_ms === Infinity).map(({ fault }) => fault);
   const untested = cases
     .filter(({ outage_ms, isTested }) => outage_ms < Infinity && !isTested)
     .map(({ fault }) => fault);
-  return { elements: fatal.map(idOfFault), sentence: describeFatalFaults(fatal, untested) };
+  return { elements: fatal.map(idOfFault), predicate: describeFatalFaults(fatal, untested) };
 }
 
 /** Returns what the diagrams say about the single faults of a design. */

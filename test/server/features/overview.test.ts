@@ -2,6 +2,7 @@
 
 import { beforeEach, describe, expect, it } from 'vitest';
 import { twoSiteDesign } from '../../../bench/generate';
+import { diagramRequest } from '../../../src/protocol/diagram';
 import {
   partialFaultsNotification,
   singleFaultsRequest,
@@ -54,6 +55,18 @@ describe('the single faults of a design', () => {
     const answer = await client.request(singleFaultsRequest, { uri });
     expect(early[0]?.[0]?.label).toBe(label);
     expect(answer?.faults.rows).toEqual(expect.arrayContaining([...(early[0] ?? [])]));
+  });
+
+  it('are on the cards of a diagram, but only for their own version of the design', async () => {
+    const describeStorage = async (): Promise<string | undefined> => {
+      const result = await client.request(diagramRequest, { uri, view: 'dependencies', width: 540 });
+      const shapes = result.kind === 'diagram' ? result.diagram.shapes : [];
+      return shapes.find(({ id }) => id === 'storage:SAN1')?.accessibleName;
+    };
+    await client.request(singleFaultsRequest, { uri });
+    expect(await describeStorage()).toContain('if lost: 2 VMs');
+    client.change(uri, 2, [{ text: twoNodes.replace(/(node "HostB" \{ memory = )\w+/, '$164GB') }]);
+    expect(await describeStorage()).not.toContain('if lost');
   });
 
   it('have no verdict while the design has errors', async () => {

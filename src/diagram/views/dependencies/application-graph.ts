@@ -14,18 +14,18 @@ import type { DependencyInput } from './focus';
 import { leavesOf, type DependencyNeed, type Gate } from './needs';
 import { maxRows, type DependencyRows } from './rows';
 
-/** How wide the cards can be in px, and whether their rows have tags. */
+/** How wide the cards can be in px, and whether they grow so that tags fit behind the names. */
 interface Form {
   readonly maxBoxWidth: number;
-  readonly hasTags: boolean;
+  readonly growsForTags: boolean;
 }
 
 /** From the best to the worst. */
 const forms: readonly [Form, ...Form[]] = [
-  { maxBoxWidth: 248, hasTags: true },
-  { maxBoxWidth: 168, hasTags: true },
-  { maxBoxWidth: 248, hasTags: false },
-  { maxBoxWidth: 152, hasTags: false },
+  { maxBoxWidth: 248, growsForTags: true },
+  { maxBoxWidth: 168, growsForTags: true },
+  { maxBoxWidth: 248, growsForTags: false },
+  { maxBoxWidth: 152, growsForTags: false },
 ];
 
 /** Splits applications into the sets that lines connect. A set with more than `maxLines` is drawn as single cards. */
@@ -75,10 +75,6 @@ function gateName({ of, enough }: Gate): string {
   return enough === 1 ? 'one of' : `${enough} of ${of.length}`;
 }
 
-function withoutTags(row: MemberRow): MemberRow {
-  return 'rows' in row ? { ...row, rows: row.rows.map(withoutTags) } : { ...row, tags: [] };
-}
-
 function isBetter(layout: GraphLayout, other: GraphLayout, width: number): boolean {
   if (layout.width > width || other.width > width) return layout.width < other.width;
   return countCrossings(layout.routes) < countCrossings(other.routes);
@@ -105,10 +101,8 @@ export class ApplicationGraph {
       heading: this.rows.heading(application),
       rows: this.#rowsOf(application),
     }));
-    const cardsOf = memoize(({ maxBoxWidth, hasTags }: Form) =>
-      contents.map(({ heading, rows }) =>
-        memberCardBlock(heading, hasTags ? rows : rows.map(withoutTags), maxBoxWidth),
-      ),
+    const cardsOf = memoize(({ maxBoxWidth, growsForTags }: Form) =>
+      contents.map(({ heading, rows }) => memberCardBlock(heading, rows, maxBoxWidth, growsForTags)),
     );
     let best = await this.#arrange(cardsOf(forms[0]), engine);
     if (best.width <= width) return best;

@@ -19,6 +19,11 @@ export interface PieceArrow {
   readonly needs: readonly [PieceNeed, ...PieceNeed[]];
 }
 
+export interface PieceBoxes {
+  readonly nodes: readonly (SiblingBox | Gate)[];
+  readonly arrows: readonly PieceArrow[];
+}
+
 /** A need of `user`, or a part of one that is behind some `gates`. */
 export interface PieceNeed {
   readonly user: DependencyElement;
@@ -81,10 +86,7 @@ function boxesOfSiblings(elements: SiblingBox['elements'], users: readonly Depen
 }
 
 /** `styleOf` returns the kind of line of a need. Needs with different lines share no arrow. */
-export function boxesOf(
-  piece: Piece,
-  styleOf: (need: PieceNeed) => string,
-): { readonly nodes: readonly (SiblingBox | Gate)[]; readonly arrows: readonly PieceArrow[] } {
+export function boxesOf(piece: Piece, styleOf: (need: PieceNeed) => string): PieceBoxes {
   const { lines, numbers } = linesOf(piece);
   const neighbors = new Map<DependencyNeed, string[]>();
   for (const line of lines) {
@@ -94,7 +96,7 @@ export function boxesOf(
   }
   const incoming = groupBy(lines, ({ need }) => need);
   const siblings = groupBy(piece.needs.keys(), (element) =>
-    piece.subject === undefined || piece.subject === element ? element : neighbors.get(element)?.sort().join(),
+    piece.subject === element ? element : neighbors.get(element)?.sort().join(),
   );
   const nodes = new Map<DependencyNeed, SiblingBox | Gate>();
   for (const elements of siblings.values())

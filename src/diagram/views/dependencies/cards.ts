@@ -13,16 +13,27 @@ import {
 import { guestOf, membersOf } from '../../../model/guest-clusters';
 import { runningMemory } from '../../../model/memory';
 import { machinesOf } from '../../../model/owners';
+import { siteOf } from '../../../model/sites';
 import type { ShownState } from '../../../run/status/states';
 import { formatSome } from '../../../util/text';
+import { ids } from '../../ids';
 import { formatBytes, joinDetails, kindNames, resourceKinds, resourceTypeName } from '../../labels';
 import { detailStyle } from '../../layout/card';
-import type { TaggedCard } from '../../layout/tagged-card';
+import { lossCardWidths, type TaggedCard } from '../../layout/tagged-card';
 import { textWidth } from '../../paint/text';
 import { applicationCard } from './applications';
 import type { DependencyInput } from './focus';
-import type { DependencyElement } from './needs';
-import { deviceCard, elementCard, networkCard, networkRoles, ownedDisk, serviceCard, storageCard } from '../elements';
+import { isResource, type DependencyElement } from './needs';
+import {
+  describeStorageKind,
+  deviceCard,
+  elementCard,
+  networkCard,
+  networkRoles,
+  ownedDisk,
+  serviceCard,
+  storageCard,
+} from '../elements';
 import { roleCard, roleOf, stateDetail } from '../roles';
 
 function widestOf(texts: readonly string[]): string {
@@ -38,17 +49,64 @@ function widestOwner(group: Group | undefined, cluster: Cluster): string {
 /** In a run, a card keeps space for this state. Longer ones may only have their glyph. */
 const reservedState = 'unmonitored';
 
-function diskDetail(disk: Disk, group: Group | undefined): string {
+/** Says how a disk is used; undefined if its icon says as much. */
+function diskUse(disk: Disk, group: Group | undefined): string | undefined {
   const paths = disk.volumes.flatMap(({ path }) => path?.text ?? []);
   const machines = group ? machinesOf(group) : [];
-  if (disk.values.shared_volume) return 'CSV';
+  if (disk.values.shared_volume) return undefined;
   if (machines.some(({ passthroughDisks }) => passthroughDisks.some((one) => one.disk.key === disk.key)))
     return 'Pass-through disk';
   if (paths.length > 0 && paths.every((path) => /^[a-z]:\\./i.test(path))) return `Mount point ${paths.join(' ')}`;
-  return ['Disk', ...paths.filter(({ length }) => length === 2)].join(' ');
+  const letters = paths.filter(({ length }) => length === 2);
+  return letters.length > 0 ? ['Disk', ...letters].join(' ') : undefined;
 }
 
-function resourceDetail(resource: Resource, group: Group, cluster: Cluster): string {
+/** The storage of a disk with a replica can change in a run, in which a card has to keep its size. */
+function diskFacts(disk: Disk, { stateView, source }: DependencyInput): string {
+  const { size, shared_volume } = disk.values;
+  const noun = shared_volume ? 'CSV' : 'Disk';
+  const storage = disk.replica && !source.run ? stateView.sourceStorageOf(disk) : undefined;
+  return joinDetails(size === undefined ? noun : formatBytes(size), storage && `on ${storage.name}`);
+}
+
+function diskDetail(disk: Disk, input: DependencyInput): string {
+  return diskUse(disk, input.graph.groupOf(disk)) ?? diskFacts(disk, input);
+}
+
+/** Returns the id under which the outcomes of single failures have an element. The resource of a disk stands for it. */
+export function failingIdOf(element: DependencyElement, { cluster }: DependencyInput): string {
+  const disk = isResource(element) && isDiskResource(element) ? cluster.disks.get(element.disk.key) : undefined;
+  return disk ? ids.disk(disk.name) : `${element.kind}:${element.name}`;
+}
+
+/** Whether cards keep a line for what their failure stops. A run shows what does happen, and an image cannot wait. */
+export function hasLossLines({ source, options }: DependencyInput): boolean {
+  return !source.run && (options.isImage !== true || source.losses !== undefined);
+}
+
+/** `usual` is what the line says without an outcome, and `note` what the card always says. */
+function withLossLine(
+  card: TaggedCard,
+  element: DependencyElement,
+  { usual, note }: { readonly usual: string; readonly note?: string | undefined },
+  input: DependencyInput,
+): TaggedCard {
+  if (!hasLossLines(input)) return card;
+  const id = failingIdOf(element, input);
+  return {
+    ...card,
+    ...(card.detailColor === undefined && { detail: usual }),
+    description: note,
+    lossLine: { id, note, losses: input.source.losses, cardWidth: lossCardWidths.usual },
+  };
+}
+
+function withDiskLine(card: TaggedCard, disk: Disk, input: DependencyInput): TaggedCard {
+  const note = diskUse(disk, input.graph.groupOf(disk));
+  return withLossLine(card, disk, { usual: diskFacts(disk, input), note }, input);
+}
+
+function resourceDetail(resource: Resource, input: DependencyInput): string {
   if (isVirtualMachine(resource))
     return joinDetails('VM', resource.values.memory === undefined ? undefined : formatBytes(runningMemory(resource)));
   if (resource.kind === 'ip_address') return resource.values.address ?? resourceTypeName(resource);
@@ -57,21 +115,23 @@ function resourceDetail(resource: Resource, group: Group, cluster: Cluster): str
   if (resource.kind === 'file_server' && resource.values.scale_out) return 'Scale-Out File Server';
   const folder = folderOf(resource);
   if (folder) return folder.text;
-  const disk = isDiskResource(resource) ? cluster.disks.get(resource.disk.key) : undefined;
-  if (disk) return diskDetail(disk, group);
+  const disk = isDiskResource(resource) ? input.cluster.disks.get(resource.disk.key) : undefined;
+  if (disk) return diskDetail(disk, input);
   return resourceTypeName(resource) === resource.name ? 'Resource' : resourceTypeName(resource);
 }
 
 /** The card of a resource in the frame of its role. */
-export function resourceCard(resource: Resource, group: Group, input: DependencyInput): TaggedCard {
+export function resourceCard(resource: Resource, input: DependencyInput): TaggedCard {
   const status = input.statuses.services.ofResource(resource);
   // A virtual machine is pending with its role, but its resource only starts after those that it depends on.
   const isWaiting =
     isVirtualMachine(resource) && status.state === 'pending' && input.statuses.reported(resource) === 'offline';
   const state = isWaiting ? 'offline' : status.state;
   const kind = resource.kind === 'resource' ? 'service' : resourceKinds[resource.kind];
-  const detail = resourceDetail(resource, group, input.cluster);
+  const detail = resourceDetail(resource, input);
   const card = { ...elementCard(input.graph.idOf(resource), kind, resource.name, state), detail };
+  const disk = isDiskResource(resource) ? input.cluster.disks.get(resource.disk.key) : undefined;
+  if (disk) return withDiskLine(card, disk, input);
   if (kind !== 'ip_address') return card;
   return {
     ...card,
@@ -152,17 +212,26 @@ export function dependencyCard(element: DependencyElement, input: DependencyInpu
     }
     case 'disk': {
       const { kind, state } = ownedDisk(element, input);
-      return withDetail(elementCard(id, kind, element.name, state), diskDetail(element, group));
+      const card = withDetail(elementCard(id, kind, element.name, state), diskDetail(element, input));
+      return withDiskLine(card, element, input);
     }
-    case 'server':
-      return withDetail(deviceCard(element, input), kindNames.server);
+    case 'server': {
+      const card = deviceCard(element, input);
+      const usual = card.detailColor === undefined ? card.detail : undefined;
+      return withLossLine(withDetail(card, kindNames.server), element, { usual: usual ?? kindNames.server }, input);
+    }
     case 'storage': {
       const card = storageCard(element, input);
-      return withDetail(card, card.detail === '' ? kindNames.storage : (card.detail ?? ''));
+      const site = input.cluster.sites.get(siteOf(input.cluster, element))?.name;
+      const detail = card.detail === '' ? kindNames.storage : (card.detail ?? '');
+      const usual = describeStorageKind(element, input) ?? kindNames.storage;
+      return withLossLine(withDetail(card, detail), element, { usual, note: site }, input);
     }
-    case 'network':
-      return withDetail(networkCard(element, input), element.values.subnet ?? networkRoles[element.values.role]);
+    case 'network': {
+      const usual = element.values.subnet ?? networkRoles[element.values.role];
+      return withLossLine(withDetail(networkCard(element, input), usual), element, { usual }, input);
+    }
     default:
-      return group ? resourceCard(element, group, input) : elementCard(id, 'resource', element.name, undefined);
+      return group ? resourceCard(element, input) : elementCard(id, 'resource', element.name, undefined);
   }
 }

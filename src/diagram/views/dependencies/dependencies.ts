@@ -24,27 +24,32 @@ import {
 } from '../../layout/blocks';
 import { layOutText, nameWidth } from '../../layout/card';
 import type { LayoutEngine } from '../../layout/engine';
-import { graphBlock, simpleGraphBlock, isGraphReadable } from '../../layout/graph';
+import { graphBlock, isGraphReadable } from '../../layout/graph';
 import { ruledHeading } from '../../layout/heading';
 import { legend, type LegendItem } from '../../layout/legend';
 import { tagBlocks, taggedCardBlock, widthOfBox, type TaggedCard } from '../../layout/tagged-card';
 import { stroke, swatch } from '../../paint/marks';
 import { ApplicationGraph, connectedApplications } from './application-graph';
+import { hasLossLines } from './cards';
+import { connectedBlock, wholePiece } from './connected';
 import { quorumOf } from './cluster-needs';
-import { dependencyInputOf, findElement, type DependencyInput } from './focus';
+import { dependencyInputOf, findElement, withoutClicks, type DependencyInput } from './focus';
 import { elementOfRole } from './graph';
 import { describeNeeds, isUnmet, type DependencyElement } from './needs';
 import {
   aloneSections,
   designSections,
   runSections,
-  smallDesignSections,
+  sectionsBelow,
+  summarizedStorage,
+  heightBelowPieces,
   type Piece,
   type PieceSection,
   connectedPiece,
 } from './pieces';
 import { DependencyRows, directNeedsOf, maxDescribed, maxRows } from './rows';
 import type { View } from '../input';
+import type { ApplicationLosses } from '../losses';
 import { selectionLegend, withEffect, type PreviewInput } from '../selection';
 
 /** All sizes are in px. */
@@ -90,22 +95,14 @@ class DependencyLayout {
     this.#rows = new DependencyRows(input);
   }
 
-  /** Whether the pieces of some sections fit the width from top to bottom, and can be followed easily. */
-  async areSimple(sections: readonly PieceSection[]): Promise<boolean> {
-    for (const piece of sections.flatMap(({ pieces }) => pieces)) {
-      const graph = this.#rows.graph(piece, maxPieceSize);
-      if (!graph || !(await simpleGraphBlock(graph, this.input.width, this.engine))) return false;
-    }
-    return true;
-  }
-
   /** Whether a piece fits the width in some direction, with at most one crossing. */
   async isReadable(piece: Piece): Promise<boolean> {
     const graph = this.#rows.graph(piece, maxPieceSize);
     return graph !== undefined && (await isGraphReadable(graph, this.input.width, this.engine));
   }
 
-  async sections(all: readonly PieceSection[]): Promise<LayoutBlock> {
+  /** `hasNeighbors`: the picture has further parts, so that even a single section needs its heading. */
+  async sections(all: readonly PieceSection[], hasNeighbors = false): Promise<LayoutBlock> {
     const { width, options, source } = this.input;
     const sections = all.filter((section) => !isEmpty(section));
     const limit = Math.max(maxRows, 3 * Math.floor(width / 160) - 1);
@@ -113,7 +110,7 @@ class DependencyLayout {
       const line = fold && cardBlock(this.#rows.sectionLine(title, fold), width);
       if (fold?.toggle.unfolded === false) return line;
       const prompt = isFolded && options.isImage !== true ? ': select one to draw it' : '';
-      const hasHeading = title !== '' && (sections.length > 1 || isFolded);
+      const hasHeading = title !== '' && (sections.length > 1 || isFolded || hasNeighbors);
       // Beside the first piece of a run, the cards of the others matter less.
       const parts = [
         cardGrid(this.#rows.cards(title, cards, maxCards ?? (isFolded ? limit : 3 * limit), isFolded), width),
@@ -131,15 +128,23 @@ class DependencyLayout {
     return stack(await Promise.all(blocks), pieceGap);
   }
 
-  async base(): Promise<LayoutBlock | undefined> {
-    const { cluster, graph, width, preview } = this.input;
+  async #base(): Promise<LayoutBlock | undefined> {
+    const { cluster, base, width, preview } = this.input;
     const quorum = cluster.nodes.all.length > 0 ? quorumOf(this.input) : undefined;
     const quorumCard = quorum && withEffect(quorum.card, this.input, preview?.effects.get(ids.cluster(cluster.name)));
-    const cards = [...this.#rows.cards('base', [...graph.base], Infinity), ...present(quorumCard)];
+    const cards = [...this.#rows.cards('base', [...base], Infinity), ...present(quorumCard)];
     if (cards.length === 0) return undefined;
     const title = { id: 'base', kind: 'cluster', name: 'Every role needs', style: 'frame' } as const;
     const own = frame(title, width, cardGrid(cards, width - 2 * gap), { inset: gap });
     return stack([own, await this.#pieces(present(quorum?.piece), width)], pieceGap);
+  }
+
+  /** Says at the top what a disk stops, while *Volumes* is folded. */
+  summary(): LayoutBlock | undefined {
+    const { width } = this.input;
+    const elements = summarizedStorage(this.input);
+    const cards = elements.map((element) => this.#rows.summary(element, elements.length));
+    return cards.length > 0 ? stack([ruledHeading('Storage', width), cardGrid(cards, width)], gap) : undefined;
   }
 
   /** The line that unfolds what a run does not affect. */
@@ -154,18 +159,30 @@ class DependencyLayout {
     );
   }
 
+  /** Returns the whole picture: some pieces, the base, and outside a run the legend. */
+  async picture(pieces: LayoutBlock): Promise<LayoutBlock> {
+    const drawn = stack([pieces, await this.#base()], pieceGap);
+    return stack([drawn, this.input.source.run ? undefined : this.#legend(drawn)], pieceGap);
+  }
+
   /** Explains the lines and tags that a block has. */
-  legend(block: LayoutBlock): LayoutBlock {
+  #legend(block: LayoutBlock): LayoutBlock {
     const canvas: Canvas = { cards: [], lines: [], marks: [] };
     block.place(canvas, 0, 0);
-    const { selectedElement, width } = this.input;
+    const { selectedElement, fatalIds, width } = this.input;
     const has = (style: LineStyle): boolean => canvas.lines.some((line) => line.style === style);
     const items: readonly (LegendItem | false)[] = [
       (has('enforced') || has('unmet')) && { text: 'stated need', sign: 'enforced' },
       has('implied') && { text: 'implied need', sign: 'implied' },
       has('alternative') && { text: 'alternative', sign: 'alternative' },
+      has('broken') && { text: 'replica, switched by hand', sign: 'broken' },
       has('missing') && { text: 'missing', sign: 'missing' },
       canvas.cards.some(({ style }) => style === 'tag') && { text: 'further need', sign: swatch('block', 'card-line') },
+      fatalIds !== undefined && {
+        text: 'its failure keeps the application down',
+        sign: swatch('pending-tint', 'warning'),
+      },
+      canvas.cards.some((card) => 'lossLine' in card) && { text: '“if lost” names what stays down' },
       ...selectionLegend(this.input, selectedElement !== undefined),
     ];
     return legend(
@@ -250,7 +267,13 @@ function summarizeApplications({ cluster, graph }: DependencyInput): string | un
   return `All other applications need ${first.name}`;
 }
 
-function sentenceOf(element: DependencyElement | undefined, input: DependencyInput): View['sentence'] {
+function sentenceOf(
+  element: DependencyElement | undefined,
+  input: DependencyInput,
+  shown: DependencyElement | undefined,
+): View['sentence'] {
+  const losses = element === shown ? lossesOfShown(shown, input) : undefined;
+  if (shown && losses) return { lead: shown.name, rest: ` ${losses.predicate}.` };
   const needs = element ? directNeedsOf(element, input) : [];
   if (!element || needs.length === 0) return { lead: summarizeApplications(input) ?? summarize(input), rest: '.' };
   const whole = describeNeeds(needs, 3);
@@ -279,12 +302,41 @@ function showChoices(shown: DependencyElement | undefined, input: DependencyInpu
   };
 }
 
+/** Returns the picture with the whole design as one graph; undefined if that does not fit. */
+async function connectedDesign(common: DependencyInput, engine: LayoutEngine): Promise<LayoutBlock | undefined> {
+  const whole = wholePiece(common);
+  if (!whole) return undefined;
+  const input = { ...common, base: new Set([...common.base].filter((element) => !whole.needs.has(element))) };
+  const graph = await connectedBlock(whole, input, engine);
+  if (!graph) return undefined;
+  const layout = new DependencyLayout(input, engine);
+  return layout.picture(stack([graph, await layout.sections(sectionsBelow(whole, input), true)], pieceGap));
+}
+
+/** Lays out the pieces of a design. *Volumes* is only folded if the open picture would not fit the panel. */
+async function designInPieces(
+  input: DependencyInput,
+  layout: DependencyLayout,
+  engine: LayoutEngine,
+): Promise<LayoutBlock> {
+  const sections = designSections(input);
+  const index = sections.findIndex((section) => section.fold && !isEmpty(section));
+  const volumes = sections[index];
+  if (!volumes) return layout.sections(sections);
+  const above = await layout.sections(sections.slice(0, index), true);
+  const below = await layout.sections(sections.slice(index + 1), true);
+  const room = (input.options.height ?? 0) - heightBelowPieces - stack([above, below], pieceGap).height - pieceGap;
+  const open = { ...volumes, fold: undefined };
+  const usualLayout = new DependencyLayout(withoutClicks(input), engine);
+  if (room > 0 && (await usualLayout.sections([open], true)).height <= room)
+    return stack([above, await layout.sections([open], true), below], pieceGap);
+  const summary = layout.summary();
+  const rule = summary && sections[0]?.title === '' ? ruledHeading('Applications', input.width) : undefined;
+  return stack([summary, stack([rule, above], gap), await layout.sections([volumes], true), below], pieceGap);
+}
+
 /** In a run, what is affected comes first, and the rest is folded. */
-async function wholeDesign(input: DependencyInput, layout: DependencyLayout): Promise<LayoutBlock> {
-  const { source, options } = input;
-  const small = smallDesignSections(input);
-  if (small && (await layout.areSimple(small))) return layout.sections(small);
-  if (!source.run || input.isComplete || options.isImage === true) return layout.sections(designSections(input));
+async function designInRun(input: DependencyInput, layout: DependencyLayout): Promise<LayoutBlock> {
   const affected = runSections(input);
   const first = await layout.sections(affected);
   if (first.height === 0) return layout.sections(designSections(input));
@@ -294,10 +346,26 @@ async function wholeDesign(input: DependencyInput, layout: DependencyLayout): Pr
   return stack([first, layout.othersLine(isUnfolded), others], gap);
 }
 
-async function alone(shown: DependencyElement, input: DependencyInput, layout: DependencyLayout): Promise<LayoutBlock> {
+async function wholeDesign(input: DependencyInput, engine: LayoutEngine): Promise<LayoutBlock> {
+  const connected = await connectedDesign(input, engine);
+  if (connected) return connected;
+  const layout = new DependencyLayout(input, engine);
+  const isRunFirst = input.source.run !== undefined && !input.isComplete && input.options.isImage !== true;
+  return layout.picture(await (isRunFirst ? designInRun(input, layout) : designInPieces(input, layout, engine)));
+}
+
+/** Returns the single failures that keep the shown application down, if they are known. */
+function lossesOfShown(shown: DependencyElement | undefined, input: DependencyInput): ApplicationLosses | undefined {
+  return shown && input.source.losses?.ofApplication.get(input.graph.idOf(shown));
+}
+
+async function alone(shown: DependencyElement, common: DependencyInput, engine: LayoutEngine): Promise<LayoutBlock> {
+  const marksFailures = shown.kind === 'application' && hasLossLines(common);
+  const input = { ...common, fatalIds: marksFailures ? (lossesOfShown(shown, common)?.elements ?? []) : undefined };
+  const layout = new DependencyLayout(input, engine);
   const connected = connectedPiece(shown, input);
   const fits = connected !== undefined && (await layout.isReadable(connected));
-  return layout.sections(aloneSections(shown, input, fits ? connected : undefined));
+  return layout.picture(await layout.sections(aloneSections(shown, input, fits ? connected : undefined)));
 }
 
 /** Builds the Dependencies view. */
@@ -306,14 +374,11 @@ export async function dependenciesView(common: PreviewInput, engine: LayoutEngin
   const { selectedElement, matches, options } = input;
   // A search looks everywhere.
   const shown = matches.size > 0 ? undefined : showable(findElement(input, options.show), input);
-  const layout = new DependencyLayout(input, engine);
-  const pieces = await (shown ? alone(shown, input, layout) : wholeDesign(input, layout));
   // The details of an application have its needs as they are written.
   const needs = selectedElement && selectedElement.kind !== 'application' ? directNeedsOf(selectedElement, input) : [];
-  const drawn = stack([pieces, await layout.base()], pieceGap);
   return {
-    block: stack([drawn, input.source.run ? undefined : layout.legend(drawn)], pieceGap),
-    sentence: sentenceOf(selectedElement ?? shown, input),
+    block: await (shown ? alone(shown, input, engine) : wholeDesign(input, engine)),
+    sentence: sentenceOf(selectedElement ?? shown, input, shown),
     needs: needs.length > 0 ? describeNeeds(needs, maxDescribed) : undefined,
     show: showChoices(shown, input),
   };

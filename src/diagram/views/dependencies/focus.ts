@@ -14,6 +14,10 @@ import type { PreviewInput } from '../selection';
 /** The input of the Dependencies view. */
 export interface DependencyInput extends PreviewInput {
   readonly graph: DependencyGraph;
+  /** What stands in *Every role needs*, and gets no tags. */
+  readonly base: ReadonlySet<DependencyElement>;
+  /** The ids of the elements whose failure alone keeps the shown application down. */
+  readonly fatalIds?: readonly string[] | undefined;
   readonly selectedElement: DependencyElement | undefined;
   /** The selected element, and the first matches of the search. */
   readonly pinnedElements: ReadonlySet<DependencyElement>;
@@ -85,9 +89,15 @@ export function dependencyInputOf(input: PreviewInput): DependencyInput {
   return {
     ...input,
     graph,
+    base: graph.base,
     selectedElement: findElement({ cluster, graph }, input.selected),
     pinnedElements: new Set([...input.pinned].flatMap((id) => findElement({ cluster, graph }, id) ?? [])),
     isComplete: withImageNames(input).options.unmerged === true,
     isAffected: run ? affectedIn(run) : () => false,
   };
+}
+
+/** Returns the input as it is before any click. A layout that is chosen for it does not change with a click. */
+export function withoutClicks(input: DependencyInput): DependencyInput {
+  return { ...input, selectedElement: undefined, pinnedElements: new Set(), unfolded: new Set(), preview: undefined };
 }

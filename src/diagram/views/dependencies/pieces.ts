@@ -2,6 +2,7 @@
 
 import { machineOfWorkload } from '../../../model/applications';
 import { isVirtualMachine, type Application, type Disk, type Group } from '../../../model/elements';
+import { isPool } from '../../../model/pools';
 import { dependencyKeys } from '../../../model/values';
 import { concatenated, distinct, groupBy, ofEach, present } from '../../../util/arrays';
 import { memoize } from '../../../util/memoize';
@@ -39,10 +40,12 @@ export interface PieceSection {
   readonly pieces: readonly Piece[];
   /** These applications are drawn as one graph. */
   readonly applications?: readonly Application[];
-  readonly fold?: SectionFold;
+  readonly fold?: SectionFold | undefined;
 }
 
-const maxCardsInOnePiece = 12;
+/** What the base and the legend usually take, in px. */
+export const heightBelowPieces = 130;
+const maxInSummary = 12;
 /** More frames or volumes are single cards until they are selected. */
 const maxOpen = 24;
 /** The same for applications, and for guest and NLB clusters. */
@@ -85,7 +88,7 @@ function workloadsOf(element: DependencyElement, { cluster }: DependencyInput): 
 }
 
 /** Returns the workloads of some elements that are selected, have a finding, or go down while their machine runs. */
-function notableWorkloads(elements: Elements, input: DependencyInput): Elements {
+export function notableWorkloads(elements: Elements, input: DependencyInput): Elements {
   const {
     graph,
     findings,
@@ -113,7 +116,7 @@ function pieceWith(
 }
 
 /** A workload among the members brings its virtual machine. */
-function membersOf(subject: DependencyElement, { cluster, graph }: DependencyInput): Elements {
+export function membersOf(subject: DependencyElement, { cluster, graph }: DependencyInput): Elements {
   return leavesOf(graph.needsOf(subject)).flatMap((member): Elements => {
     if (member.kind === 'storage') return [];
     return member.kind === 'workload' ? [member, ...present(machineOfWorkload(cluster, member))] : [member];
@@ -203,17 +206,32 @@ function withVolumesFold(section: PieceSection, others: readonly PieceSection[],
   return { ...section, fold: { toggle: { id, unfolded }, roles } };
 }
 
+/**
+ * Returns the volumes that one failure can lose, unless they are many. For a volume with a replica, these are its storages.
+ * A pool has no such part.
+ */
+export function summarizedStorage({ graph, source }: DependencyInput): Elements {
+  const failingPartsOf = (volume: DependencyElement): Elements => {
+    if (volume.kind !== 'disk') return [];
+    const storages = leavesOf(graph.needsOf(volume));
+    const unpooled = storages.filter((storage) => storage.kind === 'storage' && !isPool(storage));
+    return volume.replica || unpooled.length < storages.length ? unpooled : [volume];
+  };
+  const parts = source.run ? [] : distinct([...graph.volumes.keys()].flatMap(failingPartsOf));
+  return parts.length <= maxInSummary ? parts : [];
+}
+
 function cardSection(title: string, cards: Elements): PieceSection {
   return { title, cards, isFolded: false, pieces: [] };
 }
 
 /** Returns those of some elements that have no card in the sections or the base. */
-function notIn(sections: readonly PieceSection[], elements: Elements, { graph }: DependencyInput): Elements {
+function notIn(sections: readonly PieceSection[], elements: Elements, { graph, base }: DependencyInput): Elements {
   const missing = new Set(elements);
   const pieces = sections.flatMap((section) => section.pieces);
   const applications = sections.flatMap((section) => section.applications ?? []);
   const drawn = [
-    graph.base,
+    base,
     applications,
     ...applications.map((application) => leavesOf(graph.needsOf(application))),
     ...sections.map(({ cards }) => cards),
@@ -265,20 +283,6 @@ function splitRoles(
   return { frames: [...byFrame.keys()].filter((frame) => frame !== undefined), machines: byFrame.get(undefined) ?? [] };
 }
 
-/** Returns a small design without frames as one piece; undefined for any other. */
-export function smallDesignSections(input: DependencyInput): readonly PieceSection[] | undefined {
-  const { cluster, graph } = input;
-  const roles = concatenated(graph.roles, graph.guestRoles);
-  if (roles.length > maxCardsInOnePiece || roles.some((role) => frameOf(role, input))) return undefined;
-  const services = [...cluster.applications.all, ...machineClustersOf(cluster)];
-  const members = services.flatMap((service) => membersOf(service, input));
-  const all = distinct([...services, ...notableWorkloads(roles, input), ...members, ...roles, ...graph.volumes.keys()]);
-  if (all.length > maxCardsInOnePiece || all.length === 0) return undefined;
-  const pieces = [pieceWith(undefined, all, (element) => graph.needsOf(element))];
-  const others = infrastructureOf(all, input);
-  return withInfrastructure([{ title: '', cards: [], isFolded: false, pieces }], others, input);
-}
-
 const titles = {
   applications: 'Applications',
   clusters: 'Guest and NLB clusters',
@@ -291,6 +295,34 @@ const titles = {
 function alikeSection(roles: Elements, input: DependencyInput): PieceSection {
   const title = `${formatCount(roles.length, 'role')} with the same structure`;
   return { ...sectionOf(title, roles, false, input, roles[0]), cards: roles, maxCards: maxOpen };
+}
+
+/** The frames of some roles. */
+function frameSections(frames: Elements, drawn: ReadonlySet<Piece['subject']>, input: DependencyInput): PieceSection[] {
+  const undrawn = frames.filter((role) => !drawn.has(role));
+  const alike = input.isComplete || frames.length > maxOpen ? [] : alikeFrames(undrawn, input);
+  const inSets = new Set(alike.flat());
+  const others = undrawn.filter((role) => !inSets.has(role));
+  return [
+    sectionOf(titles.frames, others, frames.length <= maxOpen, input),
+    ...alike.map((set) => alikeSection(set, input)),
+  ];
+}
+
+/** Returns what stands below the graph of the whole design: the frames, and cards for what has no line. */
+export function sectionsBelow(whole: Piece, input: DependencyInput): readonly PieceSection[] {
+  const { cluster, graph, pinnedElements } = input;
+  const roles = concatenated(graph.roles, graph.guestRoles);
+  const { frames, machines } = splitRoles(roles, input);
+  const sections: PieceSection[] = [
+    { title: '', cards: [], isFolded: false, pieces: [whole] },
+    ...frameSections(frames, new Set(), input),
+  ];
+  const services = [...cluster.applications.all, ...machineClustersOf(cluster)];
+  const others = [...services, ...machines, ...[...pinnedElements].filter(isMachineOrWorkload)];
+  sections.push(cardSection('Others', notIn(sections, others, input)));
+  const infrastructure = infrastructureOf([...roles, ...services, ...graph.volumes.keys()], input);
+  return withInfrastructure(sections, [...graph.volumes.keys(), ...infrastructure], input).slice(1);
 }
 
 /** Returns the whole design, without the subjects that are drawn in the `earlier` sections. */
@@ -314,17 +346,13 @@ export function designSections(input: DependencyInput, earlier: readonly PieceSe
       input,
     );
   const clusters = machineClustersOf(cluster);
-  const undrawn = frames.filter((role) => !drawn.has(role));
-  const alike = input.isComplete || frames.length > maxOpen ? [] : alikeFrames(undrawn, input);
-  for (const role of alike.flat()) drawn.add(role);
   const sections = [
     applicationSection(
       cluster.applications.all.filter((application) => !drawn.has(application)),
       input,
     ),
     section(titles.clusters, clusters, maxOpenWithMembers),
-    section(titles.frames, frames, maxOpen),
-    ...alike.map((set) => alikeSection(set, input)),
+    ...frameSections(frames, drawn, input),
   ];
   sections.push(withVolumesFold(section(titles.volumes, volumes, maxOpen), [...earlier, ...sections], input));
   const pinned = [...input.pinnedElements];
@@ -434,7 +462,7 @@ export function aloneSections(
   const infrastructure = infrastructureOf(
     [first, ...below.pieces].flatMap(({ needs }) => [...needs.keys()]),
     input,
-  ).filter((element) => leavesOf(graph.needsOf(element)).some((need) => !graph.base.has(need)));
+  ).filter((element) => leavesOf(graph.needsOf(element)).some((need) => !input.base.has(need)));
   const own = { title: '', cards: [], isFolded: false, pieces: [first] };
   const sections = [
     own,

@@ -8,15 +8,18 @@ import { formatCount } from '../../../util/text';
 import { joinDetails } from '../../labels';
 import type { LineStyle } from '../../layout/blocks';
 import type { Card } from '../../layout/card';
+import { boxGap } from '../../layout/engine';
 import type { BoxGraph, GraphArrow } from '../../layout/graph';
-import type { CardBox, TaggedCard, TagPart } from '../../layout/tagged-card';
+import { lossCardWidths, widthStep, type CardBox, type TaggedCard, type TagPart } from '../../layout/tagged-card';
+import { signOfCard } from '../../paint/cards';
 import { effectLooks } from '../../paint/effects';
 import { stateLook, worstState } from '../../paint/states';
 import { describeAffectedCount, describeEffect, mergeEffects } from '../../preview';
+import { markedState } from '../input';
 import { withEffect } from '../selection';
 import { applicationCard } from './applications';
-import { boxesOf, isInPiece, type PieceArrow, type PieceNeed, type SiblingBox } from './boxes';
-import { dependencyCard, frameCard, resourceCard, stateOfElement } from './cards';
+import { boxesOf, isInPiece, type PieceArrow, type PieceBoxes, type PieceNeed, type SiblingBox } from './boxes';
+import { dependencyCard, failingIdOf, frameCard, resourceCard, stateOfElement } from './cards';
 import type { DependencyInput } from './focus';
 import { drawnNeeds, elementOfRole } from './graph';
 import {
@@ -41,6 +44,7 @@ export const maxDescribed = 12;
 /** A list has all its names if they are no more than this, and else a few lines of them. */
 const maxListed = 20;
 const linesOfLongList = 5;
+const maxCardsAcross = 3;
 
 const nouns: Readonly<Partial<Record<DependencyElement['kind'], string>>> = {
   virtual_machine: 'VM',
@@ -107,6 +111,34 @@ function dimmed(card: TaggedCard): TaggedCard {
   return own === card ? card : { ...own, tags: card.tags?.map((parts) => parts.map(dim)) ?? [] };
 }
 
+/** Where a row names the node of its role. */
+export type NodePlace = 'below' | 'behind' | 'nowhere';
+
+/** How the graph of the whole design uses its space. */
+export interface WholeForm {
+  readonly nodePlace: NodePlace;
+  /** How many cards share the width with that of an element. */
+  readonly cardsAcross: (element: DependencyElement) => number;
+}
+
+function withLossWidth(card: TaggedCard, cardWidth: number): TaggedCard {
+  return card.lossLine ? { ...card, lossLine: { ...card.lossLine, cardWidth } } : card;
+}
+
+/** Whether a line leads to the storage that the design names as the replica of a disk. */
+function leadsToReplica({ user, gates, need }: PieceNeed): boolean {
+  return user.kind === 'disk' && gates.length === 0 && need.kind === 'storage' && need.key === user.replica?.key;
+}
+
+/** The card that is referred to keeps the id of the element. */
+function asReference(card: TaggedCard): TaggedCard {
+  return { ...card, id: `reference:${card.id}`, isReference: true };
+}
+
+function isRole({ kind }: DependencyElement): boolean {
+  return kind === 'virtual_machine' || kind === 'group';
+}
+
 interface Folding {
   readonly shown: Elements;
   readonly hidden: Elements;
@@ -125,9 +157,12 @@ export class DependencyRows {
 
   /** Returns single cards for about `limit` of some elements, and a count of the others. */
   cards(id: string, elements: Elements, limit: number, isReference = false): readonly TaggedCard[] {
+    // The base has a frame, and a card for the quorum.
+    const lossWidth = this.#lossWidth(Math.min(maxCardsAcross, elements.length + 1), this.input.width - 2 * boxGap);
     const cards = this.#fold(id, elements, limit, false, (element) => {
       const users = this.input.graph.volumes.get(element);
-      const card = this.#withTags(dependencyCard(element, this.input), element, needsOfCard(element, this.input));
+      const own = withLossWidth(dependencyCard(element, this.input), lossWidth);
+      const card = this.#withTags(own, element, needsOfCard(element, this.input));
       if (!users || !isReference) return { ...card, isReference: isReference || hasMembers(element) };
       const detail = `${formatCount(users.length, 'role')} on it`;
       return {
@@ -140,6 +175,12 @@ export class DependencyRows {
       };
     });
     return this.input.preview ? cards.map(dimmed) : cards;
+  }
+
+  /** Returns one of `count` cards that repeat elements without their tags. */
+  summary(element: DependencyElement, count: number): TaggedCard {
+    const own = withLossWidth(dependencyCard(element, this.input), this.#lossWidth(Math.min(maxCardsAcross, count)));
+    return this.#withTags(asReference(own), undefined, []);
   }
 
   /** Returns the title of a frame, with tags for what the role needs as a whole. */
@@ -192,21 +233,30 @@ export class DependencyRows {
     );
   }
 
+  boxes(piece: Piece): PieceBoxes {
+    return boxesOf(piece, (need) => this.#styleOf(need));
+  }
+
   /** Returns undefined if the piece has more than `maxSize` boxes or arrows. */
   graph(piece: Piece, maxSize: number): BoxGraph | undefined {
-    const { nodes, arrows } = boxesOf(piece, (need) => this.#styleOf(need));
-    if (Math.max(nodes.length, arrows.length) > maxSize) return undefined;
+    const boxes = this.boxes(piece);
+    return Math.max(boxes.nodes.length, boxes.arrows.length) > maxSize ? undefined : this.boxGraph(piece, boxes);
+  }
+
+  boxGraph(piece: Piece, { nodes, arrows }: PieceBoxes, form?: WholeForm): BoxGraph {
     const scope = piece.subject ? this.input.graph.idOf(piece.subject) : '';
     const isDimmed = this.#isUnaffected(piece);
     return {
       // Among the resources that a service needs, one that it does not need would look like them.
       hasSourcesFirst: piece.subject?.kind === 'group',
+      keepsOrder: form !== undefined,
       nodes: nodes.map((node, index) =>
-        node.kind === 'box' ? this.#box(node, piece, scope, isDimmed) : gateCard(`gate:${scope}/${index}`, node),
+        node.kind === 'box' ? this.#box(node, piece, scope, isDimmed, form) : gateCard(`gate:${scope}/${index}`, node),
       ),
       arrows: arrows.map((arrow) => ({
         from: nodes.indexOf(arrow.from),
         to: nodes.indexOf(arrow.to),
+        isDistinct: leadsToReplica(arrow.needs[0]),
         ...this.lookOf(arrow, isDimmed),
       })),
     };
@@ -222,16 +272,31 @@ export class DependencyRows {
     });
   }
 
-  #emphasisOf(id: string): Card['emphasis'] {
-    return this.#needed.has(id) ? 'marked' : undefined;
+  #emphasisOf(id: string, failingId: string): Card['emphasis'] {
+    if (this.#needed.has(id)) return 'marked';
+    return this.input.fatalIds?.includes(failingId) ? 'warned' : undefined;
   }
 
-  #box({ elements, enough }: SiblingBox, piece: Piece, scope: string, isDimmed: boolean): CardBox {
+  /** Returns the width for a loss line if `count` cards are side by side. The names of applications need more. */
+  #lossWidth(count: number, width = this.input.width): number {
+    const { min, usual, withNames } = lossCardWidths;
+    const share = Math.floor(((width + boxGap) / count - boxGap) / widthStep) * widthStep;
+    return Math.max(min, Math.min(share, this.input.cluster.applications.all.length > 0 ? withNames : usual));
+  }
+
+  #inForm(card: TaggedCard, element: DependencyElement, isRow: boolean, form: WholeForm): TaggedCard {
+    if (!isRow || !isRole(element)) return withLossWidth(card, this.#lossWidth(form.cardsAcross(element)));
+    const sign = signOfCard({ ...card, state: markedState(card.state, this.input) });
+    return { ...card, narrow: { sign }, detailPlace: form.nodePlace === 'nowhere' ? undefined : form.nodePlace };
+  }
+
+  #box({ elements, enough }: SiblingBox, piece: Piece, scope: string, isDimmed: boolean, form?: WholeForm): CardBox {
     const { graph } = this.input;
-    const isList = piece.subject !== undefined && graph.volumes.has(piece.subject);
-    const rows = this.#fold(`${scope}/${graph.idOf(elements[0])}`, elements, maxRows, isList, (element) =>
-      this.#cardIn(piece, element, (need) => isInPiece(need, piece)),
-    );
+    const isList = piece.subject ? graph.volumes.has(piece.subject) : elements.every(isRole);
+    const rows = this.#fold(`${scope}/${graph.idOf(elements[0])}`, elements, maxRows, isList, (element) => {
+      const card = this.#cardIn(piece, element, (need) => isInPiece(need, piece));
+      return form ? this.#inForm(card, element, elements.length > 1, form) : card;
+    });
     const heading = enough === 1 ? 'OR: one is enough' : `${enough ?? ''} of ${elements.length} are enough`;
     return {
       rows: isDimmed ? rows.map(dimmed) : rows,
@@ -246,18 +311,19 @@ export class DependencyRows {
     isShown: (need: DependencyNeed) => boolean,
   ): TaggedCard {
     const { input } = this;
-    const own = needs.get(element) ?? [];
-    if (subject?.kind === 'group')
-      return this.#withTags(
-        isResource(element) ? resourceCard(element, subject, input) : dependencyCard(element, input),
-        undefined,
-        own,
-        isShown,
-      );
-    const hasOwnPiece = hasMembers(element) ? own.length === 0 : frameOf(element, input) !== undefined;
-    const isReference = subject !== undefined && element !== subject && hasOwnPiece;
+    // The line from a disk to its replica is no need.
+    const own = element.kind === 'disk' ? input.graph.needsOf(element) : (needs.get(element) ?? []);
+    if (subject?.kind === 'group') {
+      const card = isResource(element) ? resourceCard(element, input) : dependencyCard(element, input);
+      return this.#withTags(withLossWidth(card, lossCardWidths.min), undefined, own, isShown);
+    }
+    const hasOwnPiece = hasMembers(element)
+      ? subject !== undefined && own.length === 0
+      : frameOf(element, input) !== undefined;
+    const isReference = element !== subject && hasOwnPiece;
+    const card = dependencyCard(element, input);
     return {
-      ...this.#withTags(dependencyCard(element, input), element, own, isShown),
+      ...this.#withTags(isReference && subject === undefined ? asReference(card) : card, element, own, isShown),
       isReference,
       bold: element === subject,
     };
@@ -270,13 +336,13 @@ export class DependencyRows {
     needs: readonly DependencyNeed[],
     isShown?: (need: DependencyNeed) => boolean,
   ): TaggedCard {
-    const { cluster, graph } = this.input;
+    const { cluster, graph, base } = this.input;
     const group = role?.kind === 'group' || role?.kind === 'virtual_machine' ? graph.groupOf(role) : undefined;
     const earlier = distinct(group?.values.starts_after?.flatMap(({ key }) => findGroup(cluster, key) ?? []) ?? []).map(
       elementOfRole,
     );
-    const tagged = needs.filter((need) => isShown?.(need) !== true && (need.kind === 'some' || !graph.base.has(need)));
-    const emphasis = this.#emphasisOf(card.element ?? card.id);
+    const tagged = needs.filter((need) => isShown?.(need) !== true && (need.kind === 'some' || !base.has(need)));
+    const emphasis = this.#emphasisOf(card.element ?? card.id, card.lossLine?.id ?? card.id);
     const tags = [
       ...tagged.map((need) => tagParts(need, card.style === 'frame' ? 'needs ' : '')),
       ...earlier.map((one) => tagParts(one, 'after ')),
@@ -293,7 +359,7 @@ export class DependencyRows {
           state,
           style: 'tag',
           isReference: true,
-          emphasis: this.#emphasisOf(id),
+          emphasis: this.#emphasisOf(id, failingIdOf(target, this.input)),
           effect: this.input.preview?.effects.get(id),
         };
       }),
@@ -389,6 +455,8 @@ export class DependencyRows {
   #styleOf({ user, gates, need }: PieceNeed): LineStyle {
     if (need.kind === 'absent') return 'missing';
     if (hasMembers(user)) return 'enforced';
+    if (user.kind === 'disk' && user.replica?.isAutomatic === false && !this.input.graph.needsOf(user).includes(need))
+      return 'broken';
     if (!isResource(user) || !leavesOf([need]).some((leaf) => isResource(leaf) || leaf.kind === 'absent'))
       return 'implied';
     if (gates.length > 0 || need.kind === 'some' || this.input.graph.statedNeedsOf(user).includes(need))
@@ -411,7 +479,7 @@ export class DependencyRows {
     });
     const isNeeded = this.#needed.size > 0 && needs.some(({ user }) => this.#needed.has(input.graph.idOf(user)));
     const style = isLacking ? 'unmet' : this.#styleOf(needs[0]);
-    if (isNeeded) return { style, emphasis: 'marked' };
+    if (isNeeded && style !== 'broken') return { style, emphasis: 'marked' };
     return { style, emphasis: isDimmed ? 'dimmed' : undefined };
   }
 }
