@@ -80,7 +80,7 @@ describe('the Dependencies view in a run', () => {
 });
 
 describe('a merged card', () => {
-  it.each(['overview', 'dependencies', 'storage'] as const)('in %s names or counts each member once', async (name) => {
+  it.each(['overview', 'dependencies'] as const)('in %s names or counts each member once', async (name) => {
     const cards = (await diagramOf(shop, { view: name, width: 460, unfolded: ['volumes'] })).shapes.filter(
       ({ id, kind, toggle }) => toggle && kind === 'virtual_machine' && !id.startsWith('merged:application:'),
     );

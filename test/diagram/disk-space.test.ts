@@ -28,8 +28,8 @@ it.each([
 });
 
 it.each([
-  ['is half full', design, [160, 80]],
-  ['is too small', design.replace('800GB', '200GB'), [160, 160]],
+  ['is half full', design, [44, 22]],
+  ['is too small', design.replace('800GB', '200GB'), [44, 44]],
   ['has no size', design.replace('size = 800GB', ''), []],
   ['has a file without a size', design.replace('size = 100GB', ''), []],
 ])('the bar of a disk that %s', async (_, text, widths) => {

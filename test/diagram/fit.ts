@@ -123,6 +123,8 @@ export function fitProblems({
     ...shapes
       // Drives are named by the node at the top of their column.
       .filter(({ id, kind, name }) => kind !== 'drives' && written.get(id)?.includes(name) === false)
+      // A narrow cell counts its roles.
+      .filter(({ id }) => view !== 'storage' || !/^\d+( VMs?| roles?)?$/.test(written.get(id) ?? ''))
       .map(({ id }) => `the name of ${id} is shortened`),
     ...pairs
       .filter(([one, other]) => !contains(one, other) && !contains(other, one))

@@ -66,12 +66,12 @@ describe('a selection', () => {
     ['dependencies', 'disk:CSV', 'Shop VM', '', 'SAN'],
     ['dependencies', 'resource:VM', '', 'Shop', 'CSV SAN'],
     ['storage', 'disk:Log', 'SQL', '', 'SAN'],
-    ['storage', 'disk:CSV', 'VM', '', 'SAN'],
-    ['storage', 'storage:SAN', 'CSV Data Log SQL VM', '', ''],
+    ['storage', 'disk:CSV', '', '', 'SAN'],
+    ['storage', 'storage:SAN', 'CSV Data Log SQL', '', ''],
     ['storage', 'group:SQL', '', '', 'Data Log SAN'],
     ['overview', 'node:A', '', 'SQL VM', ''],
     ['overview', 'storage:SAN', 'CSV Data Log SQL VM', '', ''],
-    ['storage', 'node:A', '', 'SQL VM', 'Moved to B'],
+    ['storage', 'node:A', '', 'SQL', ''],
   ] as const)('in %s of %s paints “%s” red, “%s” amber and “%s” blue', async (view, selected, ...expected) => {
     const diagram = await select(office, view, selected);
     const names = (['failed', 'warning', 'accent'] as const).map((color) =>
@@ -110,27 +110,20 @@ describe('a selection', () => {
     ['network', 'switch:LAN1', 'NIC1', 'fails: stays down', wrongCable],
     ['network', 'node:H1', 'APP', 'fails: back after', wrongCable],
     ['network', 'node:A', 'SQL', 'fails: back after', office],
-    ['storage', 'node:HV1', '20 VMs', 'fails: 4 back after up to', clusterWith({ nodes: 5, machines: 20, volumes: 1 })],
-    ['storage', 'disk:CSV1', 'HV1', '1 VM stays down', clusterWith({ nodes: 20, machines: 4, volumes: 2 })],
+    ['storage', 'disk:CSV', 'VM', 'fails: stays down', office],
+    ['storage', 'node:HV1', '10 VMs', 'fails: back after up to', clusterWith({ nodes: 6, machines: 60, volumes: 1 })],
+    ['storage', 'disk:CSV1', 'VM1', 'fails: stays down', clusterWith({ nodes: 20, machines: 4, volumes: 2 })],
   ] as const)('in %s of %s says about %s: %s', async (view, selected, name, words, text) => {
     const { shapes } = await select(text, view, selected);
     expect(shapes.find((shape) => shape.name === name)?.accessibleName).toContain(words);
   });
 
-  it.each(['overview', 'storage'] as const)('marks the affected names of a merged card in %s', async (view) => {
-    const { drawing } = await select(
-      clusterWith({ nodes: 5, machines: 30, volumes: 2 }).replaceAll(
-        /network LAN \{|memory = 4GB/g,
-        '$& virtual_switches = ["LAN"] ',
-      ),
-      view,
-      view === 'storage' ? 'node:HV1' : 'disk:CSV1',
-    );
+  it('marks the affected names of a merged card', async () => {
+    const { drawing } = await select(clusterWith({ nodes: 5, machines: 30, volumes: 2 }), 'overview', 'disk:CSV1');
     const marked = [...toSvgText(drawing).matchAll(/underline">([^<]*)/g)].flatMap(([, names = '']) =>
       names.split(', '),
     );
-    const step = view === 'storage' ? 5 : 2;
-    expect(new Set(marked)).toEqual(new Set(Array.from({ length: 30 / step }, (_, index) => `VM${index * step + 1}`)));
+    expect(new Set(marked)).toEqual(new Set(Array.from({ length: 15 }, (_, index) => `VM${index * 2 + 1}`)));
   });
 
   it.each(['resource:WEB1', 'resource:RDS8', 'application:Accounts', 'disk:CSV3'])(

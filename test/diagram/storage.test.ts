@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
-import { toSvgText } from '../../src/diagram/paint/tree';
 import { clusterWith } from './designs';
 import { contentOf, diagramAfter, diagramOf, draw, shapeOf, stepsOf } from './draw';
 import { exampleText } from './examples';
@@ -91,18 +90,6 @@ describe('the Storage view', () => {
     const actions = nodes.map((node) => `0s disconnect node ${node} from storage Array`);
     expect(JSON.stringify(await diagramAfter(lab, actions, { view, width })).includes('redirected')).toBe(isRedirected);
   });
-
-  it('lists only the nodes that own or use a disk if there are more than 16', async () => {
-    const diagram = await diagramOf(clusterWith({ nodes: 20, machines: 4, volumes: 2 }), { view });
-    expect(contentOf(diagram, 'disk:CSV2')).toEqual([
-      '4 files',
-      'owner HV2',
-      'HV2: online',
-      'HV4: online',
-      'VM2: online',
-      'VM4: online',
-    ]);
-  });
 });
 
 describe('a virtual machine in a volume', () => {
@@ -147,9 +134,22 @@ describe('disks for one node at a time', () => {
     expect(shapes.filter(({ y }) => y < headerHeight).map(({ name }) => name)).toEqual(['A', 'B', 'D']);
   });
 
-  it('are listed under the name of their node if columns are too narrow', async () => {
+  it('are rows with their role in the cell of the owner if columns are too narrow', async () => {
     const diagram = await diagramOf(owned, { view, width: 360 });
-    expect(contentOf(diagram, 'storage:SAN>node:B')).toEqual(['Files', 'Home: online', 'Mail: online']);
+    expect([contentOf(diagram, 'owner:disk:Home'), columnOf(diagram, 'owner:disk:Home')]).toEqual([
+      ['Files: online'],
+      'B',
+    ]);
+  });
+
+  it.each([
+    ['disk:Logs>group:SQL', 'only on A and D'],
+    ['disk:Logs', 'E:\\Logs · LUN 4 · 2 GB'],
+  ])('say in %s: %s', async (id, words) => {
+    const text = owned
+      .replace('physical_disk Root', '$& { possible_owners = [A, D] }')
+      .replace('disk Logs { storage', 'disk Logs { lun = 4  size = 2GB  storage');
+    expect(shapeOf(await diagramOf(text, { view }), id).accessibleName).toContain(words);
   });
 
   it.each([
@@ -176,53 +176,5 @@ describe('disks for one node at a time', () => {
   ])('are summarized with "%s" after %j', async (settings, actions, lead) => {
     const text = owned.replace('storage Other', `storage Other ${settings}`);
     expect((await diagramAfter(text, actions, { view })).sentence.lead).toBe(lead);
-  });
-});
-
-describe('a CSV in a run', () => {
-  it('lists moved machines under the name of their node if the columns are too narrow', async () => {
-    const diagram = await diagramAfter(clusterWith({ nodes: 5, machines: 15, volumes: 1 }), ['0s fail node HV1'], {
-      view,
-    });
-    const headings = [...toSvgText(diagram.drawing).matchAll(/ y="([\d.]+)"[^>]*>On (HV\d)</g)];
-    const moved = diagram.shapes.filter(({ kind }) => kind === 'virtual_machine');
-    expect(moved).toHaveLength(3);
-    for (const { y, accessibleName } of moved)
-      expect(accessibleName).toContain(`on ${headings.findLast(([, top]) => Number(top) < y)?.[2]}`);
-  });
-
-  it('comes first and names its former owner if that changes', async () => {
-    const text = clusterWith({ nodes: 5, machines: 30, volumes: 3 });
-    const { shapes } = await diagramAfter(text, ['0s fail node HV3'], { view });
-    const rows = shapes.filter(({ kind }) => kind === 'shared_volume');
-    expect(rows.map(({ name, accessibleName }) => [name, accessibleName.includes('from HV3')])).toEqual([
-      ['CSV3', true],
-      ['CSV1', false],
-      ['CSV2', false],
-    ]);
-  });
-});
-
-describe('a cell that counts virtual machines', () => {
-  const file = (disk: string, n: number): string => `vhd "C:\\ClusterStorage\\${disk}\\${n}.vhdx"`;
-  const text = [
-    'cluster C { version = "2022" }  storage SAN',
-    ...[0, 1, 2, 3].map((n) => `node N${n} { memory = 64GB }`),
-    ...['OS', 'Logs'].map(
-      (name) => `disk ${name} { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\${name}" }`,
-    ),
-    ...Array.from(
-      { length: 12 },
-      (_, n) => `group G${n} { owner = N${n % 4}
-      virtual_machine PRODUCTION-DATABASESERVER-${n} { memory = 1GB  ${file('OS', n)}  ${n < 8 ? file('Logs', n) : ''} } }`,
-    ),
-  ].join('\n');
-
-  it.each([
-    ['Logs', '2 of 3 VMs'],
-    ['OS', '3 VMs'],
-  ])('says without %s: %s', async (disk, count) => {
-    const diagram = await diagramAfter(text, [`0s fail disk ${disk}`], { view });
-    expect(toSvgText(diagram.drawing)).toContain(`>${count}<`);
   });
 });

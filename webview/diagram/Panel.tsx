@@ -28,6 +28,9 @@ import { useWheelZoom, zoomItems, type ZoomChange } from './zoom';
 /** In px: what the padding, border and scroll bar of the details take. */
 const detailsInset = 32;
 
+/** The toolbar and the sentence above a diagram, in px. */
+const headlineHeight = 120;
+
 function useWindowSize(): { readonly width: number; readonly height: number } {
   const read = () => ({ width: window.innerWidth, height: window.innerHeight });
   const [size, setSize] = useState(read);
@@ -126,7 +129,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
   const options: DiagramOptions = {
     view,
     width: Math.floor(width / scale),
-    height: Math.floor(layout.diagramHeight / scale),
+    height: Math.floor((run ? layout.diagramHeight : size.height - headlineHeight) / scale),
     unfolded,
     search,
     selected,

@@ -33,7 +33,8 @@ interface MergeRule<T> {
 const maxUnfolded = 150;
 const partSize = 100;
 
-function single<T extends { readonly id: string }>(item: T): MergedEntry<T> {
+/** Returns the entry of an element that has a card of its own. */
+export function single<T extends { readonly id: string }>(item: T): MergedEntry<T> {
   return { id: item.id, members: [item], toggle: undefined };
 }
 

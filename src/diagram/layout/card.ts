@@ -14,7 +14,8 @@ import type { Effect } from '../preview';
  * - `ghost` is the place that something has left; `moved` is its new place.
  * - `column` heads a column, with its icon above its name; `bus` begins the line of a switch or network.
  * - `adapter` and the lighter `chip` are small cards without an icon; `name` is the same without a box.
- * - `pill` marks the owner of a disk; `gate` is AND or OR; `plain` and the gray `note` have no box; `link` is text that can be clicked.
+ * - `cell` says what a node is to a disk, and a `label` is a role in such a cell. Their marks draw them.
+ * - `gate` is AND or OR; `plain` and the gray `note` have no box; `link` is text that can be clicked.
  * - `tag` is a small name on another card.
  * - `line` is small text without icon and glyph: "name: detail".
  */
@@ -29,7 +30,8 @@ export type CardStyle =
   | 'bar'
   | 'ghost'
   | 'moved'
-  | 'pill'
+  | 'cell'
+  | 'label'
   | 'gate'
   | 'tag'
   | 'plain'
@@ -128,7 +130,8 @@ const metrics: Readonly<Record<CardStyle, readonly [left: number, right: number,
   frame: [31, 25, 30],
   outline: [31, 25, 30],
   bar: [31, 25, 26],
-  pill: [28, 6, 22],
+  cell: [0, 0, 14],
+  label: [0, 0, 14],
   gate: [8, 8, 18],
   tag: [3, 3, 15],
   plain: [29, 4, 22],
@@ -151,7 +154,7 @@ const columnIconHeight = 19;
 function nameStyle({ style = 'card', bold = false }: Card): TextStyle {
   if (style === 'line' || style === 'tag') return { size: 11 };
   if (smallStyles.has(style) || style === 'column') return { size: 11, bold };
-  if (style === 'pill' || style === 'gate' || style === 'link') return { size: 11, bold: style !== 'link' };
+  if (style === 'gate' || style === 'link') return { size: 11, bold: style !== 'link' };
   return { size: 12, bold: bold || style === 'frame' || style === 'outline' || style === 'bar' };
 }
 

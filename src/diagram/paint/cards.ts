@@ -39,7 +39,8 @@ const boxes: Readonly<Record<CardStyle, BoxLook>> = {
   frame: { fill: 'lane', line: 'card-line', radius: 8 },
   outline: { fill: undefined, line: 'card-line', radius: 8 },
   bar: { fill: 'card', line: 'card-line', radius: 13 },
-  pill: { fill: 'muted', line: undefined, radius: 11 },
+  cell: { fill: undefined, line: undefined, radius: 4 },
+  label: { fill: undefined, line: undefined, radius: 2 },
   gate: { fill: 'card', line: 'edge', radius: 9 },
   tag: { fill: 'block', line: 'line', radius: 3 },
   plain: { fill: undefined, line: undefined, radius: 4 },
@@ -61,10 +62,10 @@ export function isFormer({ style }: PlacedCard): boolean {
   return style === 'ghost' || style === 'note';
 }
 
-/** Whether the card is dark with light text: the owner of a disk, every gate but AND, and the tag of what has failed. */
+/** Whether the card is dark with light text: every gate but AND, and the tag of what has failed. */
 function isInverted({ style, name, state, effect }: PlacedCard): boolean {
   if (style === 'tag') return effect?.level === 'down' || stateLook(state)?.glyph === 'failed';
-  return style === 'pill' || (style === 'gate' && name !== 'AND');
+  return style === 'gate' && name !== 'AND';
 }
 
 /** A card for several roles looks like the worst of them, and marks their names. A row has no space for names. */
@@ -84,7 +85,7 @@ function boxOf(card: PlacedCard): BoxLook {
   const box = boxes[card.style ?? 'card'];
   const state = stateLook(card.state);
   if (isInverted(card)) return { ...box, fill: card.style === 'tag' ? 'failed' : 'muted', line: undefined };
-  if (looksPartlyAffected(card)) return box;
+  if (looksPartlyAffected(card) || card.style === 'label') return box;
   if (card.effect) return boxWithEffect(box, card.effect, card.style);
   // The volumes in a degraded pool have the color.
   if (card.style === 'frame' && card.state === 'degraded') return box;
@@ -221,13 +222,14 @@ function paintState(card: PlacedCard, { x, height }: CardText): readonly Tree[] 
 }
 
 /** Draws the number of findings around `x`, 0: errors in a red disc, warnings in a triangle, notes as a blue "i". */
-function paintBadge({ severity, count }: FindingCount, x: number): Tree {
+function paintBadge({ severity, count }: FindingCount, x: number, isSmall: boolean): Tree {
   const color = severity === 'error' || severity === 'warning' ? severity : 'accent-text';
   const look = { fill: ink(color), stroke: ink('canvas'), 'stroke-width': 1.5, 'stroke-linejoin': 'round' };
   const isWarning = severity === 'warning';
   const sign = isWarning
     ? element('path', { d: 'M0-11L10.5 7.5h-21z', ...look })
     : element('circle', { r: 8, ...look });
+  if (isSmall) return element('g', { transform: `translate(${x} -1) translate(0 4) scale(0.55)` }, [sign]);
   const text = color === 'accent-text' ? 'i' : count > 9 ? '!' : String(count);
   const countText = label(text, 0, isWarning ? 5.5 : 4, { color: 'canvas', anchor: 'middle', bold: true });
   return element('g', { transform: `translate(${x} -1)` }, [sign, countText]);
@@ -273,6 +275,6 @@ export function paintCard(
   const cornerSign = cornerSignOf(card);
   if (cornerSign) parts.push(smallGlyph(cornerSign, width - 1, 1));
   // A badge must not cover the name of a small card.
-  if (findings) parts.push(paintBadge(findings, width + (smallStyles.has(card.style) ? 4 : -3)));
+  if (findings) parts.push(paintBadge(findings, width + (smallStyles.has(card.style) ? 4 : -3), card.style === 'label'));
   return parts;
 }

@@ -5,7 +5,7 @@ import { element, type Tree } from './tree';
 
 interface LabelStyle {
   readonly color?: ColorRole;
-  readonly anchor?: 'middle' | 'end';
+  readonly anchor?: 'middle' | 'end' | undefined;
   readonly bold?: boolean;
 }
 
@@ -26,6 +26,20 @@ export function stroke(d: string, color: ColorRole, width = 1): Tree {
 /** Draws a filled box with round ends. */
 export function filledBox(x: number, y: number, width: number, height: number, color: ColorRole): Tree {
   return element('rect', { x, y, width, height, rx: Math.min(width, height) / 2, fill: ink(color) });
+}
+
+/** Distance between the lines of a hatching, in px. */
+const hatchPitch = 7;
+
+/** Fills a box with diagonal lines. */
+export function hatching(x: number, y: number, width: number, height: number, color: ColorRole): Tree {
+  let d = '';
+  for (let offset = hatchPitch; offset < width + height; offset += hatchPitch) {
+    const right = Math.min(offset, width);
+    const left = Math.max(0, offset - height);
+    d += `M${x + right} ${y + offset - right}L${x + left} ${y + offset - left}`;
+  }
+  return element('path', { d, stroke: ink(color), 'stroke-opacity': 0.35 });
 }
 
 /** Returns the sign for a color of cards in a legend. */

@@ -18,14 +18,14 @@ import { element, type Tree } from './tree';
 /** Returns the ids of the elements that a card stands for. An unfolded card leaves that to its members. */
 function elementsOf(card: PlacedCard): readonly { readonly id: string }[] {
   const { element: own, members, toggle, style } = card;
-  if (isFormer(card) || style === 'pill' || toggle?.unfolded === true) return [];
+  if (isFormer(card) || style === 'cell' || toggle?.unfolded === true) return [];
   return own === undefined ? (members ?? []) : [{ id: own }, ...(members ?? [])];
 }
 
 function accessibleName(card: PlacedCard, findings: FindingCount | undefined): string {
   const { kind, name, state, detail, description } = card;
   const problems = findings && countOf(findings.count, findings.severity === 'info' ? 'note' : findings.severity);
-  const title = card.element === undefined || card.style === 'pill' ? name : `${kindNames[kind]} ${name}`;
+  const title = card.element === undefined || card.style === 'cell' ? name : `${kindNames[kind]} ${name}`;
   const listed = card.text?.list?.lines
     .flatMap((line) => [line.text, line.detail])
     .filter(Boolean)

@@ -88,3 +88,26 @@ export function wrapText(text: string, width: number, style: TextStyle): readonl
   }
   return [...lines, current];
 }
+
+/** Returns the longest beginning of a text that fits, and at least its first character. */
+function fittingStart(text: string, width: number, style: TextStyle): string {
+  let start = '';
+  for (const character of text) {
+    if (start !== '' && textWidth(start + character, style) > width) break;
+    start += character;
+  }
+  return start;
+}
+
+/**
+ * Breaks a name into lines: after a hyphen or space, unless only a break within a word saves a third line.
+ * `reserved`: px of the first line that something else uses.
+ */
+export function wrapName(name: string, width: number, style: TextStyle, reserved = 0): readonly string[] {
+  if (textWidth(name, style) <= width - reserved) return [name];
+  const start = fittingStart(name, width - reserved, style);
+  const wholeWords = /^.*[-_. ]/su.exec(start)?.[0] ?? start;
+  const leavesOneLine = (first: string): boolean => textWidth(name.slice(first.length), style) <= width;
+  const first = [wholeWords, start].find(leavesOneLine) ?? wholeWords;
+  return first === name ? [name] : [first, ...wrapText(name.slice(first.length), width, style)];
+}

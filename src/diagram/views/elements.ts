@@ -111,12 +111,12 @@ export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
   const id = ids.disk(disk.name);
   const assigned = input.source.sharedDisks?.get('disk', disk.name, 'owner');
   const current = typeof assigned === 'string' ? assigned : stateView.ownerOfDisk(disk);
-  // A preview moves no card, and in Storage the owner of such a disk is its place.
+  const isWitness = cluster.quorum?.values.witness?.key === disk.key;
+  // A preview moves no role, and in Storage such a disk stays with its role.
   const isUnderOwner =
-    input.options.view === 'storage' && !disk.values.shared_volume && !stateView.guestClusterOf(disk);
+    input.options.view === 'storage' && !disk.values.shared_volume && !isWitness && !stateView.guestClusterOf(disk);
   const owner = isUnderOwner ? current : ownerAfterFailure({ disk, owner: current }, input);
   const first = input.afterFailure && input.options.view === 'storage' ? current : initialView?.ownerOfDisk(disk);
-  const isWitness = cluster.quorum?.values.witness?.key === disk.key;
   const storage = stateView.sourceStorageOf(disk);
   const { state } = input.statuses.ofDisk(disk);
   return {

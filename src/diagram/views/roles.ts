@@ -88,7 +88,8 @@ const roleInfoOf = memoize((element: Group | VirtualMachine): RoleInfo => {
   return info;
 });
 
-function nodeOf({ group, machines: [machine] }: RoleInfo, owners: Owners): string | undefined {
+/** Returns the name of the node that a role is on. */
+export function nodeOf({ group, machines: [machine] }: RoleInfo, owners: Owners): string | undefined {
   return group ? owners.ownerOf(group) : machine && owners.hostOf(machine);
 }
 

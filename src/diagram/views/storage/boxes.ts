@@ -23,7 +23,6 @@ import {
   contentsLink,
   describeDifferencing,
   describeSize,
-  describeWitnessVote,
   formatVolumePaths,
   type DiskContent,
   describeLun,
@@ -31,12 +30,13 @@ import {
 } from './contents';
 import { nameOrCount, type DiskGroup, type StorageInput } from './ownership';
 import { describeDegraded, describeResiliency } from './pools';
-import { markRoleCard, markStorageCard } from './selection';
+import { describePossibleOwners } from './restrictions';
+import { describePreviewedMove, markRoleCard, markStorageCard } from './selection';
 
 /** Of a mount point, for each disk above it. */
 const mountIndent = 8;
 const maxDepth = 3;
-/** In a narrower box, a mount point only has its path. */
+/** In a narrower box, a run leaves out the link to the files. */
 const minWideBox = 200;
 /** Names wrap in a narrower box, so in a run its rows have no second lines. */
 const minDetailedBox = 140;
@@ -52,8 +52,8 @@ export interface DiskBox {
   readonly files: readonly LayoutBlock[];
 }
 
-function groupName({ role, disks }: DiskGroup): string {
-  return role?.info.name ?? (disks[0].kind === 'witness' ? 'Witness' : 'Available storage');
+function groupName({ role }: DiskGroup): string {
+  return role?.info.name ?? 'Available storage';
 }
 
 /** Returns the worst state of a role and its disks. A role that is meant to be off counts as online. */
@@ -89,6 +89,10 @@ function diskCard(owned: OwnedDisk, contents: readonly DiskContent[], isMounted:
 
 type Note = readonly [text: string, color: ColorRole];
 
+function wrapNotes(notes: readonly Note[], width: number): readonly Note[] {
+  return notes.flatMap(([note, color]) => wrapText(note, width, detailStyle).map((line): Note => [line, color]));
+}
+
 function describeMissingPaths(disks: readonly OwnedDisk[], input: StorageInput): string | undefined {
   const cut = [...new Set(disks.flatMap((disk) => input.ownership.nodesWithoutPath(disk)))];
   return cut.length > 0 ? `no path from ${someNames(cut, 'node', input)}` : undefined;
@@ -111,7 +115,6 @@ function notesOf(owned: OwnedDisk, { role }: DiskGroup, hasPaths: boolean, input
   if (degraded !== undefined) notes.push([degraded, 'text']);
   if (chain !== undefined) notes.push([chain, 'text']);
   if (others.length > 0) notes.push([`used by ${someNames(others, 'role', input)}`, 'muted']);
-  if (owned.kind === 'witness') notes.push([describeWitnessVote(input), 'muted']);
   return notes;
 }
 
@@ -130,9 +133,9 @@ function boxRow(
   const isBehind = Math.max(end, last?.isDetail === true ? 0 : nameWidth(card)) + linkWidth <= width - 24;
   const linkLines = link && !isBehind ? 1 : 0;
   const baseline = (last?.y ?? 0) + linkLines * lineHeight;
-  const marks = notes
-    .flatMap(([note, color]) => wrapText(note, width - text.x - 2, detailStyle).map((line): Note => [line, color]))
-    .map(([line, color], index) => label(line, text.x, baseline + (index + 1) * lineHeight, { color }));
+  const marks = wrapNotes(notes, width - text.x - 2).map(([line, color], index) =>
+    label(line, text.x, baseline + (index + 1) * lineHeight, { color }),
+  );
   const bottom = text.height + (linkLines + marks.length) * lineHeight;
   const height = bottom + (bar?.height ?? 0);
   const description = joinDetails(card.description, ...notes.map(([note]) => note));
@@ -182,9 +185,7 @@ function boxRows(group: DiskGroup, width: number, fullWidth: number, input: Stor
       detailPlace: isBrief ? 'behind' : 'below',
     };
     const indent = Math.min(depth, maxDepth) * mountIndent;
-    const isPathOnly = depth > 0 && !whole.detailColor && width < minWideBox;
-    const titled = isPathOnly ? { ...whole, detail: formatVolumePaths(disk) } : whole;
-    const card = isOwnerDown && state === 'online' ? { ...titled, state: undefined } : titled;
+    const card = isOwnerDown && state === 'online' ? { ...whole, state: undefined } : whole;
     const { link, isUnfolded } = contentsLink(card, hidden, input);
     if (isUnfolded) {
       const title: Card = {
@@ -196,7 +197,6 @@ function boxRows(group: DiskGroup, width: number, fullWidth: number, input: Stor
       };
       files.push(frame(title, fullWidth, contentList(hidden, `contents:${id}`, fullWidth - 2 * padding, input)));
     }
-    // In a run, a narrow box saves the line that the link would take.
     const hasRoom = !input.source.run || width >= minWideBox;
     const hasLink = isUnfolded || input.pinned.has(id) || (hasRoom && !hidden.every(isPlainFile));
     const bar = fillBar(disk, contents, width - indent - barInset, input);
@@ -264,25 +264,25 @@ function mergedCard({ id, members: groups, toggle }: MergedEntry<DiskGroup>, inp
 }
 
 /** Lays out the box of a group, or the card of several. Files take `fullWidth`. */
-export function diskBox(
-  entry: MergedEntry<DiskGroup>,
-  width: number,
-  fullWidth: number,
-  input: StorageInput,
-  note?: string,
-): DiskBox {
+export function diskBox(entry: MergedEntry<DiskGroup>, width: number, fullWidth: number, input: StorageInput): DiskBox {
   if (entry.toggle) {
     const card = countedInImage(mergedCard(entry, input), input);
     const roles = entry.members.flatMap(({ role }) => role ?? []);
     return { block: cardBlock(markRoleCard(card, roles, input), width), files: [] };
   }
   const heading = withEffect(headingOf(entry.members[0], input), input);
-  const newOwner = input.afterFailure?.diskOwners.get(entry.members[0].disks[0].disk.key);
-  const verb = heading.effect?.level === 'down' ? 'stays down on' : 'moves to';
-  const card = { ...heading, detail: joinDetails(heading.detail, newOwner ? `${verb} ${newOwner}` : note) };
+  const [firstDisk] = entry.members[0].disks;
+  const card = {
+    ...heading,
+    detail: joinDetails(heading.detail, describePreviewedMove(firstDisk, heading.effect, input)),
+  };
   const { rows, files, paths } = boxRows(entry.members[0], width - 2, fullWidth, input);
   const text = layOutText(card, width, card.state === undefined && !card.effect ? -21 : 0);
-  const footer = paths === undefined ? [] : wrapText(paths, width - padding - 2, detailStyle);
+  const owners = describePossibleOwners([firstDisk], input);
+  const notes: Note[] = [];
+  if (owners !== undefined) notes.push([owners, 'muted']);
+  if (paths !== undefined) notes.push([paths, 'failed']);
+  const footer = wrapNotes(notes, width - padding - 2);
   const bottom = text.height + rows.height;
   const height = bottom + (footer.length > 0 ? footer.length * lineHeight + padding : 1);
   const body = `M1 ${text.height}H${width - 1}V${height - 6}q0 5-5 5H6q-5 0-5-5z`;
@@ -292,11 +292,12 @@ export function diskBox(
   const marks = [
     element('path', { d: body, fill: ink('card') }),
     ...(footer.length > 0 ? [stroke(`M1 ${bottom + 0.5}H${width - 1}`, 'line')] : []),
-    ...footer.map((line, index) => label(line, padding, bottom + (index + 1) * lineHeight, { color: 'failed' })),
+    ...footer.map(([line, color], index) => label(line, padding, bottom + (index + 1) * lineHeight, { color })),
     ...(hasBorder ? [] : [element('rect', { ...border, stroke: ink('card-line') })]),
   ];
   const place: LayoutBlock['place'] = (canvas, x, y) => {
-    canvas.cards.push({ ...card, description: joinDetails(card.description, paths), x, y, width, height, text, marks });
+    const description = joinDetails(card.description, owners, paths);
+    canvas.cards.push({ ...card, description, x, y, width, height, text, marks });
     rows.place(canvas, x + 1, y + text.height);
   };
   return { block: { width, height, place }, files };

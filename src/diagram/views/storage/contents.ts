@@ -55,8 +55,15 @@ function isShared(cluster: Cluster, machine: VirtualMachine, file: LocatedFile):
   return sharedVhdsOf(cluster, machine).some(({ path }) => ids.file(path.text) === ids.file(file.path));
 }
 
-/** Returns the size of a role's own virtual hard disks in some locations, if all state one, and what it shares there. */
-export function describeSpace({ machines }: RoleInfo, keys: readonly string[], cluster: Cluster): string | undefined {
+interface RoleSpace {
+  /** Of its own virtual hard disks, if all state one. */
+  readonly size: string | undefined;
+  /** Such as "shares 1 disk". */
+  readonly sharing: string | undefined;
+}
+
+/** Says what a role has in some locations. */
+export function describeSpace({ machines }: RoleInfo, keys: readonly string[], cluster: Cluster): RoleSpace {
   const own: LocatedFile[] = [];
   const shared = new Set<string>();
   for (const machine of machines) {
@@ -68,8 +75,10 @@ export function describeSpace({ machines }: RoleInfo, keys: readonly string[], c
     }
   }
   const isKnown = own.length > 0 && own.every(({ size }) => size !== undefined);
-  const space = isKnown ? formatBytes(sumBy(own, ({ size = 0 }) => size)) : undefined;
-  return shared.size > 0 ? joinDetails(space, `shares ${formatCount(shared.size, 'disk')}`) : space;
+  return {
+    size: isKnown ? formatBytes(sumBy(own, ({ size = 0 }) => size)) : undefined,
+    sharing: shared.size > 0 ? `shares ${formatCount(shared.size, 'disk')}` : undefined,
+  };
 }
 
 /** A line of the list that unfolds under a disk. `depth` counts the parents of a differencing disk. */

@@ -19,7 +19,8 @@ import { panelInk as ink, type ColorRole } from '../../paint/theme';
 import { element, type Tree } from '../../paint/tree';
 import { someNames } from '../image-names';
 import type { ViewInput } from '../input';
-import { textBlock, type StorageColumns } from './cells';
+import type { StorageColumns } from './columns';
+import { textBlock } from './text-block';
 
 /** More drives of a node are a count. */
 const maxDrawn = 12;

@@ -1,28 +1,19 @@
-/** Places the boxes of a storage: in the columns of their nodes or, if these are too narrow, under their names. Sizes are in px. */
+/** Places the boxes of a storage in the columns of their nodes. Sizes are in px. */
 
-import type { ShownState } from '../../../run/status/states';
 import { groupBy } from '../../../util/arrays';
-import { formatCount } from '../../../util/text';
 import { mergeAlike, type MergedEntry } from '../../filter/merge';
-import { ids } from '../../ids';
-import { joinDetails } from '../../labels';
-import { cardBlock, frame, padding, space, stack, type LayoutBlock, type Line } from '../../layout/blocks';
+import { cardBlock, frame, space, type LayoutBlock, type Line } from '../../layout/blocks';
 import type { Card } from '../../layout/card';
-import { namesBehindCount } from '../image-names';
-import { changedFirst, stateDetail } from '../roles';
+import { changedFirst } from '../roles';
 import { diskBox, groupState, membersOfGroups, outlineCard, unaffectedCard, type DiskBox } from './boxes';
-import { boxGap, boxWidthOf, matrixInset } from './columns';
+import { boxGap } from './columns';
 import type { DiskGroup, StorageInput } from './ownership';
-import { withEffectOnRoles } from './selection';
 
 const rowGap = 10;
 /** From the top of a box to its arrow. */
 const arrowTop = 15;
-/** More boxes of a node are merged, and more nodes of a list. */
+/** More boxes of a node are merged. */
 const maxBoxes = 8;
-const maxNodes = { atRest: 16, inRun: 8 } as const;
-const nodesInRange = 8;
-const minListedWidth = 150;
 
 /** Groups, or a card that has no groups of its own. */
 type Item = MergedEntry<DiskGroup> | { readonly card: Card };
@@ -31,12 +22,12 @@ function isPinned({ disks }: DiskGroup, { ownership, pinned }: StorageInput): bo
   return pinned.size > 0 && disks.some((disk) => ownership.isPinned(disk));
 }
 
-function mergeGroups(groups: readonly DiskGroup[], scope: string, input: StorageInput, byOwner = true) {
+function mergeGroups(groups: readonly DiskGroup[], scope: string, input: StorageInput) {
   return mergeAlike(groups, input, {
     scope,
     over: maxBoxes,
     keyOf: (group) =>
-      group.from === undefined ? groupState(group) : [groupState(group), group.from, byOwner && group.owner].join('/'),
+      group.from === undefined ? groupState(group) : [groupState(group), group.from, group.owner].join('/'),
     keep: (group) => !group.role || isPinned(group, input),
   });
 }
@@ -50,9 +41,9 @@ function steadyItems(groups: readonly DiskGroup[], scope: string, input: Storage
   return [{ card }, ...mergeGroups(shown, scope, input)];
 }
 
-function boxOf(item: Item, width: number, fullWidth: number, input: StorageInput, note?: string): DiskBox {
+function boxOf(item: Item, width: number, fullWidth: number, input: StorageInput): DiskBox {
   if ('card' in item) return { block: cardBlock(item.card, width), files: [] };
-  return diskBox(item, width, fullWidth, input, note);
+  return diskBox(item, width, fullWidth, input);
 }
 
 /** Columns of one width that are filled from the top. */
@@ -133,10 +124,9 @@ export function boxesInColumns(
     width,
     lineStart,
   );
-  const owned = groups.filter(({ owner }) => names.includes(owner));
   const affected = groupBy(
     changedFirst(
-      owned.filter(({ isAffected }) => isAffected),
+      groups.filter(({ isAffected }) => isAffected),
       ({ role }) => role?.isAffected === true,
     ),
     ({ from, owner }) => from ?? owner ?? '',
@@ -149,7 +139,7 @@ export function boxesInColumns(
     columns.addAcross(files);
   }
   const steady = groupBy(
-    owned.filter(({ isAffected }) => !isAffected),
+    groups.filter(({ isAffected }) => !isAffected),
     ({ owner }) => owner,
   );
   const boxes = names.flatMap((name = '', column) =>
@@ -163,119 +153,5 @@ export function boxesInColumns(
     for (const { column, block } of sideBySide) columns.hang(column, block);
     columns.addAcross(sideBySide.flatMap(({ files }) => files));
   }
-  const unowned = groups.filter(({ owner }) => !names.includes(owner));
-  return stack([columns.toBlock(whole), boxesInList(unowned, scope, input)], rowGap);
-}
-
-/** A node with the groups that it owns, and those that have left it. */
-interface Owner {
-  readonly id: string;
-  readonly name: string;
-  /** undefined for the groups that no node owns. */
-  readonly state: ShownState | undefined;
-  readonly groups: readonly DiskGroup[];
-  readonly left: readonly DiskGroup[];
-}
-
-function ownerFrame({ id, members, toggle }: MergedEntry<Owner>, scope: string, input: StorageInput): LayoutBlock {
-  const [{ name, state }] = members;
-  const groups = new Array<DiskGroup>().concat(...members.map((owner) => owner.groups));
-  const owned = membersOfGroups(groups);
-  const count = owned.disks.length === 0 ? 'no disk' : formatCount(owned.disks.length, 'disk');
-  const detail = joinDetails(toggle && namesBehindCount(members, input), stateDetail(state)?.detail, count);
-  const title: Card = toggle
-    ? { id, toggle, members: owned.members.concat(members), kind: 'node', name: formatCount(members.length, 'node') }
-    : { id: `${scope}>${id}`, element: state && id, kind: state === undefined ? 'lane' : 'node', name };
-  const merged = (some: readonly DiskGroup[], part: string) => mergeGroups(some, `${title.id}/${part}`, input, false);
-  const items: readonly Item[] =
-    toggle?.unfolded === true
-      ? []
-      : [
-          ...mergeAlike(
-            members.flatMap(({ left }) => left),
-            input,
-            { scope: `${title.id}/left`, over: maxBoxes, keyOf: () => '', keep: ({ role }) => !role },
-          ).map((entry) => ({ card: outlineCard(entry) })),
-          ...merged(
-            groups.filter(({ isAffected }) => isAffected),
-            'affected',
-          ),
-          ...(toggle
-            ? []
-            : steadyItems(
-                groups.filter(({ isAffected }) => !isAffected),
-                title.id,
-                input,
-              )),
-        ];
-  const inner = input.width - 2 * matrixInset - 2 * padding;
-  const fitting = Math.floor((inner + padding) / (Math.max(minListedWidth, boxWidthOf(groups)) + padding));
-  const perRow = Math.max(1, Math.min(fitting, items.length));
-  const pitch = Math.floor((inner + padding) / perRow);
-  const columns = new BoxColumns(
-    Array.from({ length: perRow }, (_, column) => column * pitch),
-    pitch - padding,
-  );
-  for (let start = 0; start < items.length; start += perRow) {
-    const boxes = items.slice(start, start + perRow).map((item) => {
-      const note = toggle && !('card' in item) ? `on ${item.members[0].owner ?? ''}` : undefined;
-      return boxOf(item, pitch - padding, inner, input, note);
-    });
-    for (const [column, { block }] of boxes.entries()) columns.add(column, block);
-    columns.addAcross(boxes.flatMap(({ files }) => files));
-  }
-  const card: Card = { ...title, state: state === 'up' ? undefined : state, detail, style: 'outline' };
-  const foldedRoles = toggle && input.preview ? groups.flatMap(({ role }) => role ?? []) : [];
-  return frame(withEffectOnRoles(card, foldedRoles, input), inner + 2 * padding, columns.toBlock(inner));
-}
-
-/** Lists boxes under the names of their nodes. In a run, nodes that lose disks come first, then those that get some. */
-export function boxesInList(
-  groups: readonly DiskGroup[],
-  scope: string,
-  input: StorageInput,
-  hasAllNodes = false,
-): LayoutBlock {
-  const { cluster, source } = input;
-  const names = new Set<string | undefined>(cluster.nodes.all.map(({ name }) => name));
-  const owned = groupBy(groups, ({ owner }) => (names.has(owner) ? owner : undefined));
-  const left = groupBy(groups, ({ from }) => from);
-  const owners: readonly Owner[] = [
-    ...cluster.nodes.all.map((node) => {
-      const { name } = node;
-      return {
-        id: ids.node(name),
-        name,
-        state: input.nodeState(node),
-        groups: owned.get(name) ?? [],
-        left: left.get(name) ?? [],
-      };
-    }),
-    { id: 'no node', name: 'Not on any node', state: undefined, groups: owned.get(undefined) ?? [], left: [] },
-  ].filter((owner) => owner.groups.length + owner.left.length > 0 || (hasAllNodes && owner.state !== undefined));
-  const ranked = owners.map((owner, index) => {
-    const affected = owner.groups.filter(({ isAffected }) => isAffected);
-    const isOrigin =
-      source.run?.changing.has(owner.name.toLowerCase()) === true ||
-      owner.left.length > 0 ||
-      affected.some(({ from }) => from === undefined);
-    return {
-      ...owner,
-      rank: source.run ? (isOrigin ? 0 : affected.length > 0 ? 1 : 2) : Math.floor(index / nodesInRange),
-    };
-  });
-  const entries = mergeAlike(
-    ranked.sort((one, other) => one.rank - other.rank),
-    input,
-    {
-      scope: `owners:${scope}`,
-      over: maxNodes[source.run ? 'inRun' : 'atRest'],
-      keyOf: ({ state = '', rank }) => `${state}/${rank}`,
-      keep: (owner) => owner.groups.some((group) => isPinned(group, input)),
-    },
-  );
-  return stack(
-    entries.map((entry) => ownerFrame(entry, scope, input)),
-    padding,
-  );
+  return columns.toBlock(whole);
 }

@@ -12,7 +12,7 @@ import { roleOf, rolesOf, type Role } from '../roles';
 import type { PreviewInput } from '../selection';
 import { diskContentsOf, locationsOf, mountPointsOf, type DiskContent } from './contents';
 
-/** The disks in one storage that belong to a role, the witness, or the available storage. */
+/** The disks in one storage that belong to a role, or to the available storage. */
 export interface DiskGroup extends Pick<OwnedDisk, 'id' | 'storage' | 'owner' | 'from'> {
   readonly role: Role | undefined;
   readonly disks: readonly [OwnedDisk, ...OwnedDisk[]];
@@ -50,7 +50,8 @@ function diskUseOf({ cluster, stateView }: ViewInput, roles: readonly Role[]): D
   const indexes = new Map(roles.map(({ info }, index) => [info.group, index]));
   const holders = cluster.disks.all.map((disk) => {
     const { shared_volume, clustered, storage } = disk.values;
-    if (shared_volume || stateView.guestClusterOf(disk)) return 'shared';
+    const isWitness = cluster.quorum?.values.witness?.key === disk.key;
+    if (shared_volume || isWitness || stateView.guestClusterOf(disk)) return 'shared';
     const group = groupOfDisk(cluster, disk);
     if (group) return indexes.get(group) ?? 'none';
     return clustered && cluster.storages.get(storage?.key)?.values.kind !== 'smb' ? 'none' : 'shared';
@@ -82,10 +83,10 @@ export class Ownership {
   readonly roles: readonly Role[];
   readonly disks: readonly OwnedDisk[];
   readonly groups: DiskGroup[] = [];
-  /** The disks that are not for one node at a time: CSVs, shares, and disks outside the host cluster. */
+  /** The disks that move with no role: CSVs, the witness, shares, and disks outside the host cluster. */
   readonly shared: readonly OwnedDisk[];
-  /** Those that the run changes, or whose roles it changes. */
-  readonly affectedShared: ReadonlySet<OwnedDisk>;
+  /** The disks that the run changes, or whose roles it changes. */
+  readonly affected: ReadonlySet<OwnedDisk>;
   readonly roots: readonly PathRoot[];
   readonly #use: DiskUse;
   readonly #withLostPath: ReadonlySet<Storage | undefined>;
@@ -108,11 +109,14 @@ export class Ownership {
     this.#withLostPath = new Set(
       storages.filter((one) => this.#withoutPath.get(one)?.some((node) => designed.reachesStorage(node, one))),
     );
-    this.affectedShared = new Set(this.shared.filter((one) => this.changes(one) || this.hasAffectedUser(one.disk.key)));
     for (const [role, disks] of this.#use.ofRoles) this.#addGroups(this.roles[role], itemsAt(this.disks, disks));
     const others = itemsAt(this.disks, this.#use.withoutRole);
-    for (const disks of groupBy(others, ({ kind, owner, from }) => [kind, owner, from].join('\n')).values())
+    for (const disks of groupBy(others, ({ owner, from }) => [owner, from].join('\n')).values())
       this.#addGroups(undefined, disks);
+    this.affected = new Set([
+      ...this.shared.filter((owned) => this.#changes(owned) || this.#hasAffectedUser(owned.disk.key)),
+      ...this.groups.filter(({ isAffected }) => isAffected).flatMap(({ disks }) => disks),
+    ]);
   }
 
   #addGroups(role: Role | undefined, all: readonly OwnedDisk[]): void {
@@ -120,14 +124,14 @@ export class Ownership {
     for (const disks of only ? [[only] as const] : groupBy(all, ({ storage }) => storage).values()) {
       const { id, storage, owner, from } = disks[0];
       const isAffected =
-        (role ? role.isAffected : disks.some(({ disk }) => this.hasAffectedUser(disk.key))) ||
-        disks.some((one) => this.changes(one));
+        (role ? role.isAffected : disks.some(({ disk }) => this.#hasAffectedUser(disk.key))) ||
+        disks.some((one) => this.#changes(one));
       this.groups.push({ id, storage, owner, from, role, disks, isAffected });
     }
   }
 
   /** Whether the run changes the owner, state, vote or paths of a disk. */
-  changes({ disk, name, kind, from, storage }: OwnedDisk): boolean {
+  #changes({ disk, name, kind, from, storage }: OwnedDisk): boolean {
     const { source, failedDisks } = this.input;
     const { run, state } = source;
     if (!run) return false;
@@ -142,7 +146,18 @@ export class Ownership {
     return itemsAt(this.roles, this.#use.users.get(key) ?? []);
   }
 
-  hasAffectedUser(key: string): boolean {
+  /** Returns the roles that use any of some locations, each once. */
+  usersOfAll(keys: readonly string[]): readonly Role[] {
+    return itemsAt(this.roles, [...new Set(keys.flatMap((key) => this.#use.users.get(key) ?? []))]);
+  }
+
+  /** Returns the role that a disk belongs to. */
+  roleOf({ disk }: OwnedDisk): Role | undefined {
+    const group = groupOfDisk(this.input.cluster, disk);
+    return group && this.usersOf(disk.key).find(({ info }) => info.group === group);
+  }
+
+  #hasAffectedUser(key: string): boolean {
     return this.input.source.run !== undefined && this.usersOf(key).some((role) => role.isAffected);
   }
 
@@ -161,6 +176,14 @@ export class Ownership {
     return pinned.size > 0 && (pinned.has(id) || this.usersOf(disk.key).some((role) => pinned.has(role.id)));
   }
 
+  /** Returns the possible owners of the role that a disk belongs to; undefined if every node is one. */
+  restrictedOwnersOf({ disk }: OwnedDisk): readonly ClusterNode[] | undefined {
+    const { cluster, stateView } = this.input;
+    const group = stateView.guestClusterOf(disk) ? undefined : groupOfDisk(cluster, disk);
+    const owners = group && possibleOwners(cluster, group);
+    return owners && owners.length < cluster.nodes.all.length ? owners : undefined;
+  }
+
   /** Returns the possible owners of a disk that have no path to it, and none to its replica. */
   nodesWithoutPath({ disk, storage }: OwnedDisk): readonly ClusterNode[] {
     const { cluster, stateView } = this.input;
@@ -177,7 +200,7 @@ export interface StorageInput extends PreviewInput {
   /** The ids of the disks and storages that the selected element needs. */
   readonly needed: ReadonlySet<string>;
   readonly ownership: Ownership;
-  /** Whether the disks that the run does not change are folded. */
+  /** Whether the disks that the run does not change may be folded. */
   readonly foldsUnaffected: boolean;
   readonly unfoldsAllFiles: boolean;
 }

@@ -1,18 +1,19 @@
-/** The rows of the Storage view, which go across all nodes: Cluster Shared Volumes, shares, and what is outside the cluster. */
+/** The rows of the Storage view, which go across all nodes: a title, a cell for each node, and what is unfolded. Sizes are in px. */
 
 import { present } from '../../../util/arrays';
 import { formatCount } from '../../../util/text';
 import { locationKey } from '../../files';
 import { mergeAlike, type MergedEntry } from '../../filter/merge';
+import { ids } from '../../ids';
 import { joinDetails } from '../../labels';
 import { cardBlock, frame, stack, type LayoutBlock } from '../../layout/blocks';
 import { naturalWidth, layOutText, type Card } from '../../layout/card';
 import { stroke } from '../../paint/marks';
 import { countDisks, elementCard, type OwnedDisk } from '../elements';
 import { namesBehindCount } from '../image-names';
-import { changedFirst, stateDetail } from '../roles';
+import { roleNoun, stateDetail } from '../roles';
 import { unaffectedCard } from './boxes';
-import { describePaths, listedCells, matrixCells, textBlock, type StorageColumns, type StorageRow } from './cells';
+import { rowCells } from './cells';
 import { matrixInset } from './columns';
 import {
   contentList,
@@ -26,180 +27,177 @@ import {
   describeSharedFiles,
   fillBar,
 } from './contents';
-import type { StorageInput } from './ownership';
+import type { Matrix, StorageRow } from './matrix';
 import { describeDegraded, describeResiliency } from './pools';
-import { listedRoles, rolesByNode, rolesInGrid } from './role-list';
-import { markStorageCard } from './selection';
+import { describePaths, describePossibleOwners } from './restrictions';
+import { roleLine } from './role-line';
+import { maxRows } from './row-form';
+import { describePreviewedMove, markStorageCard } from './selection';
+import { textBlock } from './text-block';
 
-/** All sizes are in px. */
-const rowGap = 5;
+export const rowGap = 4;
 /** Aligns a note with the name above it. */
 const noteIndent = 23;
-/** More disks are merged. */
-const maxRows = 16;
+/** At the right of a title, for the glyph of its state. */
+const glyphWidth = 23;
+const barWidth = 44;
+/** However many storages there are, each can have this many merged rows. */
+const minMergedRows = 8;
+/** In a narrower column, a cell has no words for its owner or a missing path, so the title has them. */
+const minCellForWords = 70;
 
-/** Everything that the rows of one diagram share. */
-export interface Matrix {
-  readonly input: StorageInput;
-  readonly columns: StorageColumns | undefined;
+/** Returns the name of a single node, or else their number. */
+function nameOrCountNodes(names: readonly (string | undefined)[]): string | undefined {
+  const [first, ...others] = new Set(names.filter((name) => name !== undefined));
+  return others.length === 0 ? first : formatCount(others.length + 1, 'node');
 }
 
-/** Checks whether the columns do not show the owner of a disk, so that its row has to name it. */
-function namesOwner({ disk, owner }: OwnedDisk, { input, columns }: Matrix): boolean {
-  return input.stateView.guestClusterOf(disk) !== undefined || (columns?.hasNames === false && owner !== undefined);
+function describeOwners(disks: readonly OwnedDisk[], { input }: Matrix): string {
+  const owners = nameOrCountNodes(disks.map(({ owner }) => owner));
+  const hasOneOwner = disks.every(({ owner }) => owner === disks[0]?.owner);
+  const guest = disks[0] && input.stateView.guestClusterOf(disks[0].disk);
+  return [owners && `${hasOneOwner ? 'owner' : 'owned by'} ${owners}`, guest && `in ${guest.name}`].join(' ').trim();
 }
 
-function describeDisk(owned: OwnedDisk, contents: readonly DiskContent[], matrix: Matrix): string {
-  const [{ disk, kind, owner, from }, { input }] = [owned, matrix];
-  const guest = input.stateView.guestClusterOf(disk);
-  const paths = formatVolumePaths(disk);
-  return joinDetails(
-    namesOwner(owned, matrix) ? [owner && `owner ${owner}`, guest && `in ${guest.name}`].join(' ').trim() : paths,
-    namesOwner(owned, matrix) ? from && `from ${from}` : undefined,
-    describeResiliency(owned, input),
-    describeLun(disk),
-    describeSize(disk, contents),
-    kind === 'witness' ? describeWitnessVote(input) : undefined,
-    disk.values.clustered || guest ? undefined : 'not clustered',
-  );
+/** Adds to a title what the cells do not show. The rest is for screen readers. */
+function withCellFacts(title: Card, row: StorageRow, matrix: Matrix): Card {
+  const { input, columns, form } = matrix;
+  const { disks, users } = row;
+  const hasCells = columns !== undefined && !disks.some(({ disk }) => input.stateView.guestClusterOf(disk));
+  const hasWords = hasCells && columns.width >= minCellForWords;
+  const origins = nameOrCountNodes(disks.map(({ from }) => from));
+  const isCounted = hasCells && form.content === 'squares' && users.length > 1;
+  const facts = [
+    { text: describeOwners(disks, matrix), isShown: !hasWords },
+    { text: origins && `from ${origins}`, isShown: !hasCells },
+    { text: title.detail, isShown: true },
+    { text: isCounted ? formatCount(users.length, roleNoun(users)) : undefined, isShown: true },
+    { text: joinDetails(describePaths(row, input), describePossibleOwners(disks, input)), isShown: !hasWords },
+  ];
+  const join = (isShown: boolean): string =>
+    joinDetails(...facts.filter((fact) => fact.isShown === isShown).map(({ text }) => text));
+  return { ...title, detail: join(true), description: join(false) };
 }
 
-/** Names the roles below cells with counts. */
-function roleList(
-  row: StorageRow,
-  isUnfolded: boolean,
-  width: number,
-  { input, columns }: Matrix,
-): LayoutBlock | undefined {
-  if (columns?.hasNames === true) return undefined;
-  const entries = listedRoles(row, isUnfolded, input);
-  return columns ? rolesByNode(entries, row, width, input) : rolesInGrid(entries, row, width, input);
+/** Every Cluster Shared Volume has such a path, so it is only shown if the title stays on one line. */
+function withSharedPath(title: Card, { disks: [first, second] }: StorageRow, width: number): Card {
+  if (first?.kind !== 'shared_volume' || second) return title;
+  const path = formatVolumePaths(first.disk);
+  const longer = { ...title, detail: joinDetails(path, title.detail) };
+  return naturalWidth(longer) <= width ? longer : { ...title, description: joinDetails(path, title.description) };
 }
 
 /** A row: its title with the link that unfolds it, its cells, and what is unfolded. */
-function rowBlock(
-  title: Card,
-  row: StorageRow,
-  contents: readonly DiskContent[],
-  width: number,
-  matrix: Matrix,
-): LayoutBlock {
+function rowBlock(title: Card, row: StorageRow, contents: readonly DiskContent[], matrix: Matrix): LayoutBlock {
   const { input, columns } = matrix;
-  const id = `contents:${row.id}`;
+  const width = input.width - 2 * matrixInset;
+  const [disk] = row.disks;
   const { link, isUnfolded } = contentsLink(title, contents, input);
   const linkWidth = link ? naturalWidth(link) : 0;
-  // Cells with counts have no space for words about paths.
-  const place = columns?.hasNames === false ? 'detail' : 'description';
-  const titled = { ...title, bold: true, [place]: joinDetails(title[place], describePaths(row, input)) };
-  const degraded = row.disks[0] && describeDegraded(row.disks[0], input);
+  const bar = disk && fillBar(disk.disk, contents, barWidth, input);
+  const reserved = linkWidth + (bar ? barWidth + rowGap : 0);
+  const degraded = disk && describeDegraded(disk, input);
   const files = isUnfolded ? [] : [...describeSharedFiles(contents), ...present(describeDifferencing(contents))];
+  const titled = withSharedPath(withCellFacts({ ...title, bold: true }, row, matrix), row, width - reserved);
   const card = markStorageCard({ ...titled, description: joinDetails(titled.description, degraded, ...files) }, input);
-  const text = layOutText(card, width, linkWidth);
-  const bar = row.disks[0] && fillBar(row.disks[0].disk, contents, width - 2 * text.x, input);
+  const text = layOutText(card, width, reserved);
   const notes = stack(
     [...present(degraded), ...files].map((note) => textBlock(note, 'text', width - noteIndent)),
     0,
   );
-  const notesTop = text.height + (bar?.height ?? 0);
-  const cellsTop = notesTop + (notes.height > 0 ? notes.height + 2 : 0);
-  const isHead = title.toggle?.unfolded === true || (row.storage === undefined && row.users.length === 0);
-  const cells = isHead ? undefined : columns ? matrixCells(row, columns, input) : listedCells(row, width, input);
+  const cellsTop = text.height - 2 + (notes.height > 0 ? notes.height + 2 : 0);
+  // The rows that follow an unfolded one have the cells.
+  const isHead = title.toggle?.unfolded === true;
+  const cells = columns && !isHead ? rowCells(row, columns, matrix) : undefined;
   const inner = width - 2 * matrixInset;
-  const roles = isHead ? undefined : roleList(row, isUnfolded, inner, matrix);
-  const below = stack([roles, isUnfolded ? contentList(contents, id, inner, input) : undefined], rowGap);
-  const cellsBottom = cellsTop + (cells?.height ?? 0);
-  const height = cellsBottom + (below.height > 0 ? below.height + 2 * rowGap : 0);
-  return {
-    width,
-    height,
-    place: (canvas, x, y) => {
-      canvas.cards.push({ ...card, x, y, width, height, text, marks: [] });
-      if (link)
-        cardBlock(link, linkWidth).place(canvas, x + width - 23 - linkWidth, y + Math.round(text.height / 2) - 11);
-      bar?.place(canvas, x + text.x, y + text.height - 3);
-      notes.place(canvas, x + noteIndent, y + notesTop - 4);
-      cells?.place(canvas, x, y + cellsTop);
-      if (below.height === 0) return;
-      canvas.marks.push(stroke(`M${x + 1} ${y + cellsBottom - 0.5}h${width - 2}`, 'line'));
-      below.place(canvas, x + matrixInset, y + cellsBottom + rowGap);
-    },
-  };
-}
-
-function diskRow({ id, members, toggle }: MergedEntry<OwnedDisk>, width: number, matrix: Matrix): LayoutBlock {
-  const { input } = matrix;
-  const [first] = members;
-  const { disk, kind, name, state, storage } = first;
-  const users = [...new Set(members.flatMap((one) => input.ownership.usersOf(one.disk.key)))];
-  const isInGuest = input.stateView.guestClusterOf(disk) !== undefined;
-  const row: StorageRow = {
-    id,
-    disks: members,
-    keys: members.map((member) => member.disk.key),
-    users: isInGuest ? [] : users,
-    storage: isInGuest ? undefined : storage,
-  };
-  if (toggle) {
-    const origins = new Set(members.map(({ from }) => from));
-    const origin = origins.size === 1 ? (first.from ?? '') : formatCount(origins.size, 'node');
-    const moved =
-      first.from === undefined ? undefined : ({ detail: `from ${origin}`, detailColor: 'accent-text' } as const);
-    const title: Card = {
-      id,
-      members,
-      toggle,
-      kind,
-      name: countDisks(members),
-      state,
-      detail: joinDetails(describeResiliency(first, input), namesBehindCount(members, input)),
-      ...((state === 'degraded' ? undefined : stateDetail(state)) ?? moved),
-    };
-    return rowBlock(title, row, [], width, matrix);
-  }
-  const contents = input.ownership.contentsOf(disk.key);
-  const detail = describeDisk(first, contents, matrix);
-  const isPassthrough = contents[0]?.kind === 'passthrough';
-  const trouble = stateDetail(state);
-  const title: Card = {
-    ...elementCard(id, isPassthrough ? 'passthrough' : kind, name, state),
-    detail: joinDetails(state === 'degraded' ? undefined : trouble?.detail, detail),
-    detailColor: first.from !== undefined && namesOwner(first, matrix) ? 'accent-text' : undefined,
-    description: first.owner === undefined || namesOwner(first, matrix) ? undefined : `owner ${first.owner}`,
-  };
-  return rowBlock(title, row, contents, width, matrix);
-}
-
-/** Lays out the rows of a storage. In a run, disks that change come first, then those whose roles do. */
-export function diskRows(disks: readonly OwnedDisk[], scope: string, matrix: Matrix): LayoutBlock {
-  const { input } = matrix;
-  const { ownership, stateView } = input;
-  const width = input.width - 2 * matrixInset;
-  const rowsOf = (some: readonly OwnedDisk[], part: string): readonly LayoutBlock[] =>
-    mergeAlike(some, input, {
-      scope: part,
-      over: ownership.shared.length > maxRows ? 2 : Infinity,
-      keyOf: (owned) => {
-        const { kind, state, from, disk } = owned;
-        const key = `${kind}/${state}/${String(from !== undefined)}/${stateView.guestClusterOf(disk)?.key ?? ''}`;
-        return joinDetails(key, describeResiliency(owned, input), describeDegraded(owned, input));
-      },
-      finer: [({ owner }) => owner ?? ''],
-      maxCards: 8,
-      keep: (disk) => ownership.isPinned(disk),
-    }).map((entry) => diskRow(entry, width, matrix));
-  const affected = changedFirst(
-    disks.filter((disk) => ownership.affectedShared.has(disk)),
-    (disk) => ownership.changes(disk),
-  );
-  const steady = disks.filter((disk) => !ownership.affectedShared.has(disk));
-  const folded = input.foldsUnaffected ? steady.filter((disk) => !ownership.isPinned(disk)) : [];
-  const members = [...folded, ...new Set(folded.flatMap(({ disk }) => ownership.usersOf(disk.key)))];
-  const fold = folded.length > 0 ? unaffectedCard(scope, { disks: folded, members }, input) : undefined;
-  const shown = fold?.toggle?.unfolded === false ? steady.filter((disk) => ownership.isPinned(disk)) : steady;
-  return stack(
-    [...rowsOf(affected, `${scope}/affected`), fold && cardBlock(fold, width), ...rowsOf(shown, scope)],
+  const names = isHead ? undefined : roleLine(row, inner, matrix);
+  const below = stack(
+    [names, isUnfolded ? contentList(contents, `contents:${row.id}`, inner, input) : undefined],
     rowGap,
   );
+  const cellsBottom = cellsTop + (cells?.height ?? 2);
+  const height = cellsBottom + (below.height > 0 ? below.height + 2 * rowGap : 0);
+  const place: LayoutBlock['place'] = (canvas, x, y) => {
+    const middle = y + Math.round(text.height / 2);
+    const right = x + width - glyphWidth;
+    canvas.cards.push({ ...card, x, y, width, height, text, marks: [] });
+    if (link) cardBlock(link, linkWidth).place(canvas, right - linkWidth, middle - 11);
+    bar?.place(canvas, right - reserved, middle - 2);
+    notes.place(canvas, x + noteIndent, y + text.height - 4);
+    cells?.place(canvas, x, y + cellsTop);
+    if (below.height === 0) return;
+    canvas.marks.push(stroke(`M${x + 1} ${y + cellsBottom - 0.5}h${width - 2}`, 'line'));
+    below.place(canvas, x + matrixInset, y + cellsBottom + rowGap);
+  };
+  return { width, height, place };
+}
+
+function diskTitle(owned: OwnedDisk, contents: readonly DiskContent[], { input }: Matrix): Card {
+  const { id, disk, kind, name, state } = owned;
+  const isPassthrough = contents[0]?.kind === 'passthrough';
+  const isInGuest = input.stateView.guestClusterOf(disk) !== undefined;
+  const role = input.ownership.roleOf(owned);
+  return {
+    ...elementCard(id, isPassthrough ? 'passthrough' : kind, name, state),
+    roleId: role?.id,
+    detail: joinDetails(
+      state === 'degraded' ? undefined : stateDetail(state)?.detail,
+      describePreviewedMove(owned, input.preview?.effects.get(role?.id ?? id), input),
+      isPassthrough ? 'pass-through' : undefined,
+      kind === 'shared_volume' ? undefined : formatVolumePaths(disk),
+      describeResiliency(owned, input),
+      describeLun(disk),
+      describeSize(disk, contents),
+      kind === 'witness' ? describeWitnessVote(input) : undefined,
+      disk.values.clustered || isInGuest ? undefined : 'not clustered',
+    ),
+  };
+}
+
+function diskRow({ id, members, toggle }: MergedEntry<OwnedDisk>, matrix: Matrix): LayoutBlock {
+  const { input } = matrix;
+  const [first] = members;
+  const { disk, kind, state, storage } = first;
+  const isInGuest = input.stateView.guestClusterOf(disk) !== undefined;
+  const keys = members.map((member) => member.disk.key);
+  const users = isInGuest ? [] : input.ownership.usersOfAll(keys);
+  const row: StorageRow = { id, disks: members, keys, users, storage: isInGuest ? undefined : storage };
+  if (!toggle) {
+    const contents = input.ownership.contentsOf(disk.key);
+    return rowBlock(diskTitle(first, contents, matrix), row, contents, matrix);
+  }
+  const trouble = state === 'degraded' ? undefined : stateDetail(state)?.detail;
+  const detail = joinDetails(trouble, describeResiliency(first, input), namesBehindCount(members, input));
+  return rowBlock({ id, members, toggle, kind, name: countDisks(members), state, detail }, row, [], matrix);
+}
+
+/** Lays out the rows of a storage in their order. */
+export function diskRows(disks: readonly OwnedDisk[], scope: string, matrix: Matrix): LayoutBlock {
+  const { input, form } = matrix;
+  const { ownership, stateView } = input;
+  const isSteady = (disk: OwnedDisk): boolean =>
+    disk.kind !== 'witness' && !ownership.affected.has(disk) && !ownership.isPinned(disk);
+  const folded = form.foldsUnaffected ? disks.filter(isSteady) : [];
+  const members = [...folded, ...ownership.usersOfAll(folded.map(({ disk }) => disk.key))];
+  const fold = folded.length > 0 ? unaffectedCard(scope, { disks: folded, members }, input) : undefined;
+  const shown = fold?.toggle?.unfolded === false ? disks.filter((disk) => !isSteady(disk)) : disks;
+  const keyOf = (owned: OwnedDisk): string => {
+    const { kind, state, from, disk } = owned;
+    const changes = `${String(from !== undefined)}/${String(ownership.affected.has(owned))}`;
+    const key = `${kind}/${state}/${changes}/${stateView.guestClusterOf(disk)?.key ?? ''}`;
+    return joinDetails(key, describeResiliency(owned, input), describeDegraded(owned, input));
+  };
+  const ownersKeyOf = (owned: OwnedDisk): string =>
+    [owned.owner, ownership.restrictedOwnersOf(owned)?.map(({ name }) => ids.node(name))].join();
+  const rows = mergeAlike(shown, input, {
+    scope,
+    over: form.mergesRows ? 2 : Infinity,
+    keyOf,
+    finer: [ownersKeyOf, ({ owner }) => owner ?? ''],
+    maxCards: Math.max(minMergedRows, maxRows / input.cluster.storages.all.length),
+    keep: (disk) => ownership.isPinned(disk),
+  }).map((entry) => diskRow(entry, matrix));
+  return stack([...rows, fold && cardBlock(fold, input.width - 2 * matrixInset)], rowGap);
 }
 
 /** Files on local drives, on shares of other servers and on volumes that are not declared. */
@@ -207,12 +205,10 @@ export function rootsFrame(matrix: Matrix): LayoutBlock | undefined {
   const { input } = matrix;
   const { roots } = input.ownership;
   if (roots.length === 0) return undefined;
-  const width = input.width - 2 * matrixInset;
   const items = roots.map((root) => ({ ...root, id: `root:${root.name}`, key: locationKey(root) }));
   const rows = mergeAlike(items, input, { scope: 'roots', over: maxRows, keyOf: ({ detail }) => detail }).map(
     ({ id, members, toggle }) => {
       const [{ name, detail, key }] = members;
-      const users = [...new Set(members.flatMap((one) => input.ownership.usersOf(one.key)))];
       const contents = toggle ? [] : input.ownership.contentsOf(key);
       const title: Card = {
         id,
@@ -222,7 +218,8 @@ export function rootsFrame(matrix: Matrix): LayoutBlock | undefined {
         detail,
       };
       const keys = members.map((member) => member.key);
-      return rowBlock(title, { id, disks: [], keys, users, storage: undefined }, contents, width, matrix);
+      const users = input.ownership.usersOfAll(keys);
+      return rowBlock(title, { id, disks: [], keys, users, storage: undefined }, contents, matrix);
     },
   );
   return frame(

@@ -2,11 +2,10 @@
 
 import { locationKey } from '../../files';
 import { ids } from '../../ids';
-import { joinDetails } from '../../labels';
 import type { Card } from '../../layout/card';
-import { effectLooks } from '../../paint/effects';
-import { describeAffectedCount, mergeEffects, type Effect } from '../../preview';
-import { isOff, roleNoun, type Role } from '../roles';
+import { mergeEffects, type Effect } from '../../preview';
+import type { OwnedDisk } from '../elements';
+import { isOff, type Role } from '../roles';
 import { withEffect } from '../selection';
 import { locationsOf } from './contents';
 import type { Ownership, StorageInput } from './ownership';
@@ -35,19 +34,22 @@ export function markStorageCard(card: Card, input: StorageInput): Card {
 }
 
 /** Roles that are off do not count. */
-export function effectOnRoles(roles: readonly Role[], { preview }: StorageInput): Effect | undefined {
+function effectOnRoles(roles: readonly Role[], { preview }: StorageInput): Effect | undefined {
   return preview && mergeEffects(roles.filter((role) => !isOff(role)).map(({ id }) => preview.effects.get(id)));
-}
-
-/** Adds to the card of a node what happens to some of its roles. The node itself is not affected, so only words say it. */
-export function withEffectOnRoles(card: Card, roles: readonly Role[], input: StorageInput): Card {
-  const effect = effectOnRoles(roles, input);
-  if (!effect) return card;
-  const detail = joinDetails(card.detail, describeAffectedCount(effect, roleNoun(roles)));
-  return { ...card, state: undefined, detail, detailColor: effectLooks[effect.level].color };
 }
 
 /** Marks the card of one or several roles. */
 export function markRoleCard(card: Card, roles: readonly Role[], input: StorageInput): Card {
   return withEffect(card, input, effectOnRoles(roles, input));
+}
+
+/** A preview leaves the disks of a role with their former owner, so words say where they go. */
+export function describePreviewedMove(
+  { disk, owner }: OwnedDisk,
+  effect: Effect | undefined,
+  { afterFailure }: StorageInput,
+): string | undefined {
+  const newOwner = afterFailure?.diskOwners.get(disk.key);
+  if (newOwner === undefined || newOwner === owner) return undefined;
+  return `${effect?.level === 'down' ? 'stays down on' : 'moves to'} ${newOwner}`;
 }

@@ -1,32 +1,30 @@
-/** The Storage view. Nodes are columns: a disk for one node at a time hangs under it, and a shared one is a row across all. */
+/** The Storage view. Nodes are columns and disks are rows. Where the columns are wide enough, the disks of a role are a box below its node. */
 
 import type { Storage } from '../../../model/elements';
 import { wholeStoragesOf } from '../../../model/needs/storage';
 import { isPool } from '../../../model/pools';
-import { storagesOf } from '../../../model/replicas';
 import { groupBy } from '../../../util/arrays';
-import { locationKey } from '../../files';
 import { joinDetails } from '../../labels';
 import { cardGrid, frame, space, stack, type LayoutBlock } from '../../layout/blocks';
 import { layOutText, type Card } from '../../layout/card';
 import { legend, type LegendItem } from '../../layout/legend';
-import { filledBox } from '../../paint/marks';
-import { stateGlyph, stateLook } from '../../paint/states';
-import { panelInk } from '../../paint/theme';
 import { countDisks, storageCard, type OwnedDisk } from '../elements';
 import { margins, type View, type ViewInput } from '../input';
 import { someNames, withImageNames } from '../image-names';
 import { diskReplicaCards } from '../replicas';
-import { changedFirst, stateDetail } from '../roles';
+import { roleNoun, stateDetail } from '../roles';
 import { selectionLegend, type PreviewInput } from '../selection';
-import { minOwnerColumn } from './cells';
-import { columnHeads, headGap, matrixInset, storageColumnsOf } from './columns';
+import { matrixInset, storageColumnsOf, type StorageColumns } from './columns';
 import { poolDrives } from './drives';
-import { boxesInColumns, boxesInList } from './owners';
-import { Ownership, type StorageInput } from './ownership';
+import { columnHeads, headGap } from './heads';
+import type { Matrix } from './matrix';
+import { boxesInColumns } from './owners';
+import { Ownership, type DiskGroup, type StorageInput } from './ownership';
 import { describePoolSpace } from './pools';
 import { replicationArrows } from './replication';
-import { diskRows, rootsFrame, type Matrix } from './rows';
+import { square } from './role-labels';
+import { rowFormOf } from './row-form';
+import { diskRows, rootsFrame, rowGap } from './rows';
 import { markStorageCard, storageNeededBySelection } from './selection';
 import { summarizeStorage } from './summary';
 
@@ -65,108 +63,113 @@ function frameWithFooter(card: Card, width: number, content: LayoutBlock): Layou
   return { width, height, place };
 }
 
+/** The disks that are in boxes, and those that are rows. */
+interface DiskPlaces {
+  readonly boxes: readonly DiskGroup[];
+  readonly rows: readonly OwnedDisk[];
+}
+
+/** The disks of roles come first, and the witness last. */
+function diskPlacesOf(columns: StorageColumns | undefined, { cluster, ownership }: StorageInput): DiskPlaces {
+  const { groups, shared } = ownership;
+  const isBox = ({ owner }: DiskGroup): boolean =>
+    columns?.hasBoxes === true && cluster.nodes.get(owner?.toLowerCase()) !== undefined;
+  const disksOf = (hasRole: boolean): readonly OwnedDisk[] =>
+    groups.filter((group) => (group.role !== undefined) === hasRole && !isBox(group)).flatMap(({ disks }) => disks);
+  return {
+    boxes: groups.filter(isBox),
+    rows: disksOf(true).concat(
+      shared.filter(({ kind }) => kind !== 'witness'),
+      disksOf(false),
+      shared.filter(({ kind }) => kind === 'witness'),
+    ),
+  };
+}
+
 /** `hasLines`: whether lines lead from the nodes to their boxes. */
 function storageFrame(
   storage: Storage | undefined,
   disks: readonly OwnedDisk[],
+  places: DiskPlaces,
   hasLines: boolean,
   matrix: Matrix,
 ): LayoutBlock {
   const { input, columns } = matrix;
-  const { ownership, width } = input;
+  const { width } = input;
   const replicas = storage ? diskReplicaCards(storage, input) : [];
   const title = markStorageCard(storageTitle(storage, disks, replicas.length > 0, input), input);
   const replicaCards = replicas.map((card) => ({ ...card, effect: title.effect }));
-  const groups = ownership.groups.filter((group) => group.storage === storage);
-  const shared = ownership.shared.filter((disk) => disk.storage === storage);
-  // Without columns and rows, the first list is the only place for a node that owns nothing.
-  const hasAllNodes =
-    !columns && ownership.shared.length === 0 && groups.length > 0 && groups[0] === ownership.groups[0];
+  const groups = places.boxes.filter((group) => group.storage === storage);
+  const lineStart = hasLines ? -gap - headGap - 1 : undefined;
   const boxes =
-    columns?.hasBoxes === true
-      ? boxesInColumns(groups, title.id, columns.edges, input, hasLines ? -gap - headGap - 1 : undefined)
-      : boxesInList(groups, title.id, input, hasAllNodes);
-  const rows = diskRows(shared, title.id, matrix);
-  const areBoxesFirst = shared.some((disk) => ownership.affectedShared.has(disk))
-    ? groups.some(({ role, isAffected }) => role !== undefined && isAffected)
-    : groups.some(({ role, isAffected }) => role !== undefined || isAffected);
+    columns && groups.length > 0 ? boxesInColumns(groups, title.id, columns.edges, input, lineStart) : undefined;
+  const own = places.rows.filter((disk) => disk.storage === storage);
+  const [rows, witness] = [false, true].map((isWitness) =>
+    diskRows(
+      own.filter(({ kind }) => (kind === 'witness') === isWitness),
+      title.id,
+      matrix,
+    ),
+  );
   const inner = width - 2 * matrixInset;
   const drives = storage && isPool(storage) ? poolDrives(storage, columns, inner, input) : undefined;
   const content = stack(
-    [drives, ...(areBoxesFirst ? [boxes, rows] : [rows, boxes]), cardGrid(replicaCards, inner)],
-    gap,
+    [drives, boxes, stack([rows, cardGrid(replicaCards, inner), witness], rowGap)],
+    boxes ? gap : rowGap,
   );
   if (hasLines) return frameWithFooter(title, width, content);
   return frame(title, width, stack([content, space(0, groups.length > 0 ? 3 : 0)], 0), { inset: matrixInset });
 }
 
-/** Explains the cells of columns that are too narrow for words. */
-function countLegend({ columns, input: { ownership } }: Matrix): readonly LegendItem[] {
-  if (!columns || columns.hasWords || ownership.shared.length + ownership.roots.length === 0) return [];
-  const owner: LegendItem = { text: 'owner', sign: (x, y) => filledBox(x - 10, y - 6, 20, 12, 'muted') };
-  return [
-    ...((columns.edges[1] ?? 0) <= minOwnerColumn ? [owner] : []),
-    { text: 'A number counts the roles on the node that use the disk.' },
-  ];
-}
-
-/** The nodes above narrow columns have no space for the words of their state. */
-function quorumLegend({ cluster, nodeState }: ViewInput): readonly LegendItem[] {
-  const look = stateLook(cluster.nodes.all.map(nodeState).find((state) => state === 'no_quorum'));
-  return look ? [{ text: look.word, sign: (x, y) => stateGlyph(look, x - 7, y - 7, panelInk) }] : [];
+function squareLegend({ ownership }: StorageInput): LegendItem {
+  const noun = roleNoun(ownership.roles) === 'VM' ? 'VM' : 'VM or other role';
+  return { text: `a ${noun}; a number counts several`, sign: square };
 }
 
 /** Builds the Storage view. */
 export function storageView(given: PreviewInput): View {
   const { cluster, width } = given;
   const ownership = new Ownership(given);
-  const { disks, groups, shared, roots } = ownership;
-  const affected = [
-    ...ownership.affectedShared,
-    ...groups.filter(({ isAffected }) => isAffected).flatMap((group) => group.disks),
-  ];
   const named = withImageNames(given);
   const input: StorageInput = {
     ...named,
     preview: given.preview,
     needed: storageNeededBySelection(ownership),
     ownership,
-    foldsUnaffected: affected.length > 0 && named.options.unmerged !== true,
+    foldsUnaffected: ownership.affected.size > 0 && named.options.unmerged !== true,
     unfoldsAllFiles: given.options.unmerged === true,
   };
   const columns = storageColumnsOf(input);
-  const matrix: Matrix = { input, columns };
-  const byStorage = groupBy(disks, ({ storage }) => storage);
-  const holdersFirst = (all: readonly (Storage | undefined)[], some: readonly OwnedDisk[]) => {
-    const holders = new Set<Storage | undefined>(some.flatMap(({ disk }) => storagesOf(cluster, disk)));
-    return changedFirst(all, (storage) => holders.has(storage));
+  const places = diskPlacesOf(columns, input);
+  const matrix: Matrix = {
+    input,
+    columns,
+    form: rowFormOf(places.rows, columns, input),
+    cellSigns: new Map(),
+    stateSigns: new Map(),
   };
-  // Storages whose disks change come first, then those whose roles do.
-  const storages = holdersFirst(
-    holdersFirst([...cluster.storages.all, ...(byStorage.has(undefined) ? [undefined] : [])], affected),
-    affected.filter((disk) => ownership.changes(disk)),
-  );
-  const areRootsFirst = affected.length === 0 && roots.some((root) => ownership.hasAffectedUser(locationKey(root)));
+  const byStorage = groupBy(ownership.disks, ({ storage }) => storage);
+  const storages = [...cluster.storages.all, ...(byStorage.has(undefined) ? [undefined] : [])];
   const hasLines =
-    columns?.hasBoxes === true &&
+    places.boxes.length > 0 &&
+    places.rows.every(({ kind }) => kind === 'witness') &&
     storages.length === 1 &&
-    !cluster.storages.all.some(isPool) &&
-    groups.length > 0 &&
-    shared.length === 0 &&
-    !areRootsFirst;
-  const arrows = replicationArrows(disks, storages, input);
+    !cluster.storages.all.some(isPool);
+  const hasSquares = columns !== undefined && matrix.form.content === 'squares';
+  const heads = columns && columnHeads(columns, !hasLines && !hasSquares, matrix);
+  const arrows = replicationArrows(ownership.disks, storages, input);
   const frames = storages.flatMap((storage) => [
-    storageFrame(storage, byStorage.get(storage) ?? [], hasLines, matrix),
+    storageFrame(storage, byStorage.get(storage) ?? [], places, hasLines, matrix),
     storage && arrows.get(storage),
   ]);
-  const signs = legend(
-    [...(columns ? quorumLegend(input) : []), ...countLegend(matrix), ...selectionLegend(input, input.needed.size > 0)],
-    width,
-  );
-  const body = stack([...frames.toSpliced(areRootsFirst ? 0 : frames.length, 0, rootsFrame(matrix)), signs], gap);
-  const heads = columns && columnHeads(columns, !hasLines && !areRootsFirst, input);
+  const roots = rootsFrame(matrix);
+  // Cells with squares cannot be read without their legend, so it comes first.
+  const cellSigns = [...matrix.cellSigns.values()];
+  const above = hasSquares ? legend([squareLegend(input), ...cellSigns], width) : undefined;
+  const colors = selectionLegend(input, input.needed.size > 0).filter(({ text }) => !matrix.stateSigns.has(text));
+  const below = legend([...(hasSquares ? [] : cellSigns), ...matrix.stateSigns.values(), ...colors], width);
   return {
-    block: stack([heads, body], 0),
+    block: stack([heads, stack([above, ...frames, roots, below], gap)], 0),
     sentence: summarizeStorage(ownership),
     headerHeight: heads && margins.top + heads.height - headGap + 3,
   };
