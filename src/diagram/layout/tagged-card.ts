@@ -8,7 +8,7 @@ import { label, stroke } from '../paint/marks';
 import { stateGlyph, stateLook, type StateLook } from '../paint/states';
 import { textWidth, wrapText } from '../paint/text';
 import { panelInk } from '../paint/theme';
-import { element } from '../paint/tree';
+import { element, type Tree } from '../paint/tree';
 import { effectWords } from '../preview';
 import { minLossWidth, withLoss, type Losses } from '../views/losses';
 import { cardBlock, flow, space, stack, wrapRows, type LayoutBlock } from './blocks';
@@ -95,13 +95,17 @@ function widthOfNarrowRow(card: TaggedCard): number {
   return narrowIndent.left + Math.max(minNarrowText, text, ...tagWidths(card)) + narrowIndent.right;
 }
 
+function widthOfLossLine({ cardWidth, note = '' }: LossLine): number {
+  return Math.max(cardWidth, lossIndent + detailWidth(note) + indent.right);
+}
+
 /** Returns the width at which no text of a card wraps. A loss line has the width that it asks for. */
 function widthOfCard(card: TaggedCard): number {
   if (card.narrow) return widthOfNarrowRow(card);
   const margin = indent.left + indent.right;
   const parts = [...(card.lossLine ? [] : [detailWidth(reservedDetailOf(card))]), ...tagWidths(card)];
   const inOneLine = margin - tagGap + sumBy(parts, (part) => part + tagGap);
-  const least = card.lossLine?.cardWidth ?? minWidth;
+  const least = card.lossLine ? widthOfLossLine(card.lossLine) : minWidth;
   return Math.max(least, nameWidth(card), margin + Math.max(...parts), Math.min(maxWidthForTags, inOneLine));
 }
 
@@ -160,16 +164,20 @@ function narrowRowBlock(card: TaggedCard, sign: StateLook | undefined, width: nu
 function lossCardBlock(usual: TaggedCard, { id, losses, note }: LossLine, width: number): LayoutBlock {
   const lineWidth = width - lossIndent - indent.right;
   const card = withLoss(usual, losses, lineWidth, id);
-  const text = layOutText({ ...card, detail: note }, width);
-  const lineCount = wrapText(reservedDetailOf(usual), lineWidth, detailStyle).length;
+  const isNoteBehind = naturalWidth({ ...card, detail: note }) <= width;
+  const text = layOutText({ ...card, detail: isNoteBehind ? note : undefined }, width);
+  const notes = isNoteBehind || note === undefined ? [] : wrapText(note, lineWidth, detailStyle);
+  const detailCount = wrapText(reservedDetailOf(usual), lineWidth, detailStyle).length;
+  const details = wrapText(card.detail ?? '', lineWidth, detailStyle).slice(0, detailCount);
   const top = text.height - 4;
-  const marks = wrapText(card.detail ?? '', lineWidth, detailStyle)
-    .slice(0, lineCount)
-    .map((line, index) =>
-      label(line, lossIndent, top + 11 + index * lineHeight, { color: card.detailColor ?? 'muted' }),
-    );
+  const lineAt = (line: string, index: number, color: Card['detailColor']): Tree =>
+    label(line, lossIndent, top + 11 + index * lineHeight, { color: color ?? 'muted' });
+  const marks = [
+    ...notes.map((line, index) => lineAt(line, index, undefined)),
+    ...details.map((line, index) => lineAt(line, notes.length + index, card.detailColor)),
+  ];
   const tags = flow(tagBlocks(card, lineWidth), lineWidth, tagGap, 2);
-  const tagsTop = top + lineCount * lineHeight + 3;
+  const tagsTop = top + (notes.length + detailCount) * lineHeight + 3;
   const own = tags.height > 0 ? tagsTop + tags.height + 4 : tagsTop;
   const place: LayoutBlock['place'] = (canvas, x, y, height = own) => {
     canvas.cards.push({ ...card, x, y, width, height, text, marks });

@@ -1,12 +1,13 @@
 /** The whole design as one graph, from its applications down to its storages, if that fits the width and is easy to follow. */
 
 import { storagesOf } from '../../../model/replicas';
-import { concatenated, distinct } from '../../../util/arrays';
+import { concatenated, distinct, sumBy } from '../../../util/arrays';
 import { machineClustersOf } from '../../ids';
 import { centered, type LayoutBlock } from '../../layout/blocks';
 import { countCrossings } from '../../layout/crossings';
-import type { LayoutEngine } from '../../layout/engine';
+import { boxGap, layerGap, type LayoutEngine } from '../../layout/engine';
 import { arrangeGraph, leastSizeOf, type Arrangement, type BoxGraph } from '../../layout/graph';
+import { wrappedLayers } from '../../layout/layers';
 import type { PieceBoxes } from './boxes';
 import { withoutClicks, type DependencyInput } from './focus';
 import { leavesOf, type DependencyElement, type DependencyNeed } from './needs';
@@ -17,6 +18,10 @@ const maxCrossings = 2;
 /** A design with more volumes or applications, or a graph with more boxes, has no chance to fit. */
 const maxOfKind = 12;
 const maxBoxes = 30;
+/** With more roles, an attempt would delay the picture after a keystroke. */
+const maxRoles = 1000;
+/** In px. No card or box is narrower. */
+const minBoxWidth = 96;
 /** Each arrow beyond those of a tree closes a ring. More rings than this hardly ever go with few crossings. */
 const maxRings = 5;
 /** A layout takes up to 50 ms. */
@@ -62,6 +67,7 @@ export function wholePiece(input: DependencyInput): Piece | undefined {
   const services = [...cluster.applications.all, ...machineClustersOf(cluster)];
   if (Math.max(graph.volumes.size, services.length) > maxOfKind) return undefined;
   const roles = concatenated(graph.roles, graph.guestRoles);
+  if (roles.length > maxRoles) return undefined;
   const frames = roles.filter((role) => frameOf(role, input));
   if (frames.length === roles.length || frames.length > maxOfKind || frames.some(input.isAffected)) return undefined;
   const members = services.flatMap((service) => membersOf(service, input));
@@ -83,7 +89,6 @@ export function wholePiece(input: DependencyInput): Piece | undefined {
 type Direction = Arrangement['direction'];
 
 /** From the best to the worst. */
-const directions: readonly Direction[] = ['DOWN', 'RIGHT'];
 const nodePlaces: readonly NodePlace[] = ['below', 'behind', 'nowhere'];
 
 /** A way to draw the graph. */
@@ -101,6 +106,19 @@ function cardsAcross({ nodes }: PieceBoxes, direction: Direction, { kind }: Depe
   return nodes.filter((node) => node.kind === 'box' && node.elements[0].kind === kind).length;
 }
 
+/** Returns the directions in which a graph has a chance, the better one first. This needs no cards, so it is cheap. */
+function possibleDirections({ nodes, arrows }: PieceBoxes, width: number): readonly Direction[] {
+  if (nodes.length > maxBoxes || arrows.length - nodes.length >= maxRings) return [];
+  const widths = nodes.map(({ kind }) => (kind === 'box' ? minBoxWidth : 0));
+  const ends = arrows.map(({ from, to }) => ({ from: nodes.indexOf(from), to: nodes.indexOf(to) }));
+  const layers = wrappedLayers(widths, ends, Infinity).map((layer) => layer.map((node) => widths[node] ?? 0));
+  const leastWidths = {
+    DOWN: Math.max(...layers.map((layer) => sumBy(layer, (own) => own + boxGap) - boxGap)),
+    RIGHT: sumBy(layers, (layer) => Math.max(...layer) + layerGap) - layerGap,
+  };
+  return (['DOWN', 'RIGHT'] as const).filter((direction) => leastWidths[direction] <= width);
+}
+
 /** Returns the height that the panel leaves for the graph, and the greatest that is acceptable, in px. */
 function heightsOf({ options, source }: DependencyInput): { readonly wanted: number; readonly max: number } {
   const left = (options.height ?? Infinity) - heightBelowPieces;
@@ -110,12 +128,15 @@ function heightsOf({ options, source }: DependencyInput): { readonly wanted: num
 }
 
 /** Lists the forms that can fit the width: first those that also fit the panel, and then the others from the lowest. */
-function* formsThatMayFit(graphOf: (form: Form) => BoxGraph, input: DependencyInput): Generator<Form> {
+function* formsThatMayFit(possible: readonly Direction[], graphOf: (form: Form) => BoxGraph, input: DependencyInput): Generator<Form> {
   const { wanted, max } = heightsOf(input);
   const tooHigh: (Form & { readonly height: number })[] = [];
-  for (const direction of directions) {
+  for (const direction of possible) {
+    const sizeWith = (nodePlace: NodePlace) => leastSizeOf(graphOf({ direction, nodePlace }), { direction, maxBoxWidth });
+    const narrowest = sizeWith('nowhere');
+    if (narrowest.width > input.width) continue;
     for (const nodePlace of nodePlaces) {
-      const { width, height } = leastSizeOf(graphOf({ direction, nodePlace }), { direction, maxBoxWidth });
+      const { width, height } = nodePlace === 'nowhere' ? narrowest : sizeWith(nodePlace);
       if (width > input.width || height > max) continue;
       if (height <= wanted) yield { direction, nodePlace };
       else tooHigh.push({ direction, nodePlace, height });
@@ -132,12 +153,12 @@ export async function connectedBlock(
 ): Promise<LayoutBlock | undefined> {
   const rows = new DependencyRows(input);
   const boxes = rows.boxes(piece);
-  if (boxes.nodes.length > maxBoxes || boxes.arrows.length - boxes.nodes.length >= maxRings) return undefined;
+  const directions = possibleDirections(boxes, input.width);
   const graphOf = (filler: DependencyRows, { direction, nodePlace }: Form): BoxGraph =>
     filler.boxGraph(piece, boxes, { nodePlace, cardsAcross: (element) => cardsAcross(boxes, direction, element) });
   const usualRows = new DependencyRows(withoutClicks(input));
   let layouts = 0;
-  for (const form of formsThatMayFit((tried) => graphOf(usualRows, tried), input)) {
+  for (const form of formsThatMayFit(directions, (tried) => graphOf(usualRows, tried), input)) {
     const graph = graphOf(rows, form);
     for (const isCompact of [false, true]) {
       if (layouts === maxLayouts) return undefined;

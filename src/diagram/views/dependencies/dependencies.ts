@@ -182,7 +182,7 @@ class DependencyLayout {
         text: 'its failure keeps the application down',
         sign: swatch('pending-tint', 'warning'),
       },
-      canvas.cards.some((card) => 'lossLine' in card) && { text: '“if lost” names what stays down' },
+      canvas.cards.some((card) => 'lossLine' in card) && { text: 'if lost: what stays down' },
       ...selectionLegend(this.input, selectedElement !== undefined),
     ];
     return legend(
