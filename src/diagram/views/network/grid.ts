@@ -35,6 +35,8 @@ interface SizedColumn {
 }
 
 const rowGap = 7;
+/** Keeps high stacks of adapters on different lines apart. */
+const cellMargin = 6;
 const dotSize = 9;
 
 /** Draws a connection without an adapter around a point. */
@@ -132,7 +134,7 @@ export function gridBlock(grid: Grid, input: PreviewInput): LayoutBlock {
   const rows = buses.map((bus) => {
     const card = busCardBlock(bus, cardWidth, input);
     const heights = columns.map(({ cells }) => cells.get(bus.card.id)?.height ?? 0);
-    return { bus, card, height: Math.max(card.height, ...heights) };
+    return { bus, card, height: Math.max(card.height, Math.max(...heights) + cellMargin) };
   });
   const place: LayoutBlock['place'] = (canvas, left, top) => {
     header.place(canvas, left, top);

@@ -22,7 +22,7 @@ import { networkLegend } from './legend';
 import { captionedLine, fittedCard, roleLines } from './roles';
 import { summarizeCabling, summarizeNetworks } from './summary';
 import { uplinksOf, uplinksWidth } from './uplinks';
-import { neededWidth } from './widths';
+import { fitsWidth } from './widths';
 
 /** Of the direct cables of merged nodes, only those of the first are drawn. */
 function shownBuses(buses: readonly Bus[], groups: readonly ColumnGroup[]): readonly Bus[] {
@@ -60,7 +60,7 @@ export function networkView(input: PreviewInput): View {
   if (buses.length === 0) return { block: legend([{ text: `${sentence.lead}.` }], width), sentence };
   const roles = rolesOf(input);
   const uplinks = uplinksOf(buses, input);
-  const fits = (groups: readonly ColumnGroup[]): boolean => uplinksWidth(uplinks) + neededWidth(buses, groups) <= width;
+  const fits = (groups: readonly ColumnGroup[]): boolean => fitsWidth(buses, groups, width - uplinksWidth(uplinks));
   const { groups, unfolded } = arrangeColumns(columnsOf(buses, roles, input), fits, input);
   const links = shownLinks(input);
   const areLinksDrawn = input.sites.length <= maxLinkedSites;

@@ -1,10 +1,10 @@
 /** The lines below the Network view that name the roles on each network. */
 
-import type { Network } from '../../../model/elements';
+import type { Network, Resource, VirtualMachine } from '../../../model/elements';
 import { isConnected, networkOfAddress } from '../../../model/networks';
 import { networksOfMachine } from '../../../model/virtual-switches';
 import { isWorking } from '../../../run/status/states';
-import { append } from '../../../util/arrays';
+import { append, concatenated, distinct, ofEach, present } from '../../../util/arrays';
 import { mergeAlike, type MergedEntry } from '../../filter/merge';
 import { ids } from '../../ids';
 import { joinDetails } from '../../labels';
@@ -54,20 +54,15 @@ export function fittedCard(card: Card, maxWidth: number): LayoutBlock {
 function networkFinder({ cluster }: ViewInput): (role: Role) => readonly Network[] {
   // Thousands of virtual machines have the same few virtual switches.
   const bySwitches = new Map<string | undefined, readonly Network[]>();
-  return ({ info: { group, machines } }) => {
-    const found = new Set<Network>();
-    for (const machine of machines) {
-      const key = machine.values.virtual_switches?.join('\n');
-      const networks = bySwitches.get(key) ?? networksOfMachine(cluster, machine);
-      bySwitches.set(key, networks);
-      for (const network of networks) found.add(network);
-    }
-    for (const resource of group?.resources ?? []) {
-      const network = networkOfAddress(cluster, resource);
-      if (network) found.add(network);
-    }
-    return [...found];
+  const ofMachine = (machine: VirtualMachine): readonly Network[] => {
+    const key = machine.values.virtual_switches?.join('\n');
+    const networks = bySwitches.get(key) ?? networksOfMachine(cluster, machine);
+    bySwitches.set(key, networks);
+    return networks;
   };
+  const ofAddress = (resource: Resource): readonly Network[] => present(networkOfAddress(cluster, resource));
+  return ({ info: { group, machines } }) =>
+    distinct(concatenated(ofEach(machines, ofMachine), ofEach(group?.resources ?? [], ofAddress)));
 }
 
 /** A running role with addresses in several networks has in each the state of its address there. */

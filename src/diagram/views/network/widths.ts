@@ -20,7 +20,7 @@ const limits = {
 } as const;
 
 /** What the parts get width for, in this order. With `words`, no word is broken; with `shortNames`, no short name wraps. */
-const levels = ['words', 'shortNames', 'names', 'sideBySide', 'details', 'filling'] as const;
+const levels = ['words', 'shortNames', 'busNames', 'names', 'sideBySide', 'details', 'filling'] as const;
 
 type Widths = Readonly<Record<(typeof levels)[number], number>>;
 
@@ -59,10 +59,12 @@ function widthsOfColumn(column: Column, forHeading: number): Widths {
     Math.max(size.min, forHeading, forHead, ...cells.flat().map((adapter) => measure(adapter) + 2 * cellInset));
   const shortHead = head.toggle ? longestWordWidth(head) : shortNameWidth(head, shortName.head);
   const forDetail = head.kind === 'storage' || head.toggle ? detail.long : detail.short;
+  const forPaths = head.kind === 'storage' ? detail.short : 0;
   const grows = head.kind !== 'outside';
   return {
     words: widest(unbrokenWidth(head), unbrokenWidth),
-    shortNames: widest(shortHead, (adapter) => shortNameWidth(adapter, shortName.adapter)),
+    shortNames: widest(Math.max(shortHead, forPaths), (adapter) => shortNameWidth(adapter, shortName.adapter)),
+    busNames: 0,
     names: Math.min(size.max, widest(nameWidth(head), naturalWidth)),
     sideBySide: Math.max(0, ...cells.map((adapters) => rowWidthOf(adapters) + 2 * cellInset)),
     details: grows ? forDetail : 0,
@@ -73,8 +75,9 @@ function widthsOfColumn(column: Column, forHeading: number): Widths {
 function widthsOfBusCards(buses: readonly Bus[]): Widths {
   const { min, forLoss, max } = limits.busCard;
   const words = Math.max(min, ...buses.map((bus) => longestWordWidth(busTitleOf(bus))));
+  const busNames = Math.min(max, Math.max(...buses.map((bus) => nameWidth(busTitleOf(bus)))));
   const names = Math.min(max, Math.max(...buses.map(busCardWidth)));
-  return { words, shortNames: words, names, sideBySide: 0, details: forLoss, filling: max };
+  return { words, shortNames: words, busNames, names, sideBySide: 0, details: forLoss, filling: max };
 }
 
 function widthsOfParts(buses: readonly Bus[], groups: readonly ColumnGroup[]): readonly Widths[] {
@@ -85,12 +88,13 @@ function widthsOfParts(buses: readonly Bus[], groups: readonly ColumnGroup[]): r
   return [widthsOfBusCards(buses), ...ofColumns];
 }
 
-/** Returns the width that the columns need to count as fitting. */
-export function neededWidth(buses: readonly Bus[], groups: readonly ColumnGroup[]): number {
+/** Whether the columns fit without a broken word, and without a short name that wraps. */
+export function fitsWidth(buses: readonly Bus[], groups: readonly ColumnGroup[], width: number): boolean {
+  if (sumBy(groups, ({ columns }) => columns.length) * limits.column.min > width) return false;
   const parts = widthsOfParts(buses, groups);
   const forWords = sumBy(parts, ({ words }) => words);
   const forShortNames = sumBy(parts, ({ shortNames }) => shortNames);
-  return Math.max(forWords, forShortNames) + (parts.length - 1) * columnGap;
+  return Math.max(forWords, forShortNames) + (parts.length - 1) * columnGap <= width;
 }
 
 /** Returns the width of the cards of the lines, followed by that of each column. */
