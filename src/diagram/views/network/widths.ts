@@ -19,8 +19,11 @@ const limits = {
   detail: { short: 60, long: 112 },
 } as const;
 
-/** What the parts get width for, in this order. With `words`, no word is broken; with `shortNames`, no short name wraps. */
-const levels = ['words', 'shortNames', 'busNames', 'names', 'sideBySide', 'details', 'filling'] as const;
+/**
+ * What the parts get width for, in this order. With `words`, no word is broken. With `fitting`, no short name of an
+ * adapter wraps either, and with `shortNames` none of a column.
+ */
+const levels = ['words', 'fitting', 'shortNames', 'busNames', 'names', 'sideBySide', 'details', 'filling'] as const;
 
 type Widths = Readonly<Record<(typeof levels)[number], number>>;
 
@@ -63,7 +66,10 @@ function widthsOfColumn(column: Column, forHeading: number): Widths {
   const grows = head.kind !== 'outside';
   return {
     words: widest(unbrokenWidth(head), unbrokenWidth),
-    shortNames: widest(Math.max(shortHead, forPaths), (adapter) => shortNameWidth(adapter, shortName.adapter)),
+    fitting: widest(Math.max(longestWordWidth(head), forPaths), (adapter) =>
+      shortNameWidth(adapter, shortName.adapter),
+    ),
+    shortNames: shortHead,
     busNames: 0,
     names: Math.min(size.max, widest(nameWidth(head), naturalWidth)),
     sideBySide: Math.max(0, ...cells.map((adapters) => rowWidthOf(adapters) + 2 * cellInset)),
@@ -77,7 +83,7 @@ function widthsOfBusCards(buses: readonly Bus[]): Widths {
   const words = Math.max(min, ...buses.map((bus) => longestWordWidth(busTitleOf(bus))));
   const busNames = Math.min(max, Math.max(...buses.map((bus) => nameWidth(busTitleOf(bus)))));
   const names = Math.min(max, Math.max(...buses.map(busCardWidth)));
-  return { words, shortNames: words, busNames, names, sideBySide: 0, details: forLoss, filling: max };
+  return { words, fitting: words, shortNames: 0, busNames, names, sideBySide: 0, details: forLoss, filling: max };
 }
 
 function widthsOfParts(buses: readonly Bus[], groups: readonly ColumnGroup[]): readonly Widths[] {
@@ -88,13 +94,13 @@ function widthsOfParts(buses: readonly Bus[], groups: readonly ColumnGroup[]): r
   return [widthsOfBusCards(buses), ...ofColumns];
 }
 
-/** Whether the columns fit without a broken word, and without a short name that wraps. */
+/** Whether the columns fit without a broken word, and without wrapping the short name of an adapter. */
 export function fitsWidth(buses: readonly Bus[], groups: readonly ColumnGroup[], width: number): boolean {
   if (sumBy(groups, ({ columns }) => columns.length) * limits.column.min > width) return false;
   const parts = widthsOfParts(buses, groups);
   const forWords = sumBy(parts, ({ words }) => words);
-  const forShortNames = sumBy(parts, ({ shortNames }) => shortNames);
-  return Math.max(forWords, forShortNames) + (parts.length - 1) * columnGap <= width;
+  const forAdapters = sumBy(parts, ({ fitting }) => fitting);
+  return Math.max(forWords, forAdapters) + (parts.length - 1) * columnGap <= width;
 }
 
 /** Returns the width of the cards of the lines, followed by that of each column. */
@@ -103,7 +109,8 @@ export function shareWidth(buses: readonly Bus[], groups: readonly ColumnGroup[]
   const available = width - (parts.length - 1) * columnGap;
   let widths = parts.map(({ words }) => words);
   // A picture that scrolls anyway need not wrap its names.
-  if (sum(widths) > available) return parts.map(({ words, shortNames }) => Math.max(words, shortNames));
+  if (sum(widths) > available)
+    return parts.map(({ words, fitting, shortNames }) => Math.max(words, fitting, shortNames));
   for (const level of levels) {
     const missing = parts.map((part, index) => Math.max(0, part[level] - (widths[index] ?? 0)));
     const spare = available - sum(widths);
