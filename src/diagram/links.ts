@@ -39,7 +39,7 @@ export function networkNames(cluster: Cluster, adapters: readonly Adapter[]): re
 }
 
 /** Returns the switches that only lead to storage: they carry no clients or heartbeats, and no server or other switch needs them. */
-export function storageSwitches(cluster: Cluster): ReadonlySet<Switch> {
+function storageSwitches(cluster: Cluster): ReadonlySet<Switch> {
   const plugged = adaptersBySwitch(cluster);
   const isForStorage = ({ values }: Adapter): boolean =>
     (values.networks ?? []).every(({ key }) => {

@@ -72,7 +72,7 @@ function factsOf(cluster: Cluster, network: Network): readonly string[] {
 }
 
 /** Returns the small card that refers to a network. `scope` is the id of what it belongs to. */
-export function networkChip(network: Network, scope: string, input: ViewInput): Card {
+function networkChip(network: Network, scope: string, input: ViewInput): Card {
   const card = networkCard(network, input);
   const description = joinDetails(...factsOf(input.cluster, network));
   return { ...card, id: `${scope}>${card.id}`, style: 'chip', isReference: true, description };

@@ -73,9 +73,10 @@ function cellBlock(ports: readonly [Port, ...Port[]], width: number): LayoutBloc
 function drawThrough(canvas: Canvas, start: Point, boxes: readonly Box[], axis: 'x' | 'y', style: LineStyle): void {
   let from = start[axis];
   for (const box of boxes) {
-    const points = [from, box[axis]].map((at) => ({ ...start, [axis]: at }));
+    // Lines are painted half a px further, where they would cover the border of a box.
+    const points = [from, box[axis]].map((at) => ({ ...start, [axis]: at - 0.5 }));
     canvas.lines.push({ points, wholeEnds: [start], style });
-    from = box[axis] + (axis === 'x' ? box.width : box.height) - 1;
+    from = box[axis] + (axis === 'x' ? box.width : box.height);
   }
 }
 
@@ -120,8 +121,7 @@ function drawBus(canvas: Canvas, bus: Bus, start: Point, cells: readonly Box[]):
   const style = bus.isDown ? 'failed' : 'bus';
   const [first, ...others] = cells;
   if (bus.type === 'switch' || bus.type === 'network') drawThrough(canvas, start, cells, 'x', style);
-  if (bus.type === 'cable' && first)
-    drawThrough(canvas, { ...start, x: first.x + first.width - 1 }, others, 'x', style);
+  if (bus.type === 'cable' && first) drawThrough(canvas, { ...start, x: first.x + first.width }, others, 'x', style);
 }
 
 /** Lays out the picture. It is wider than the input asks for if its columns do not fit. */
@@ -152,7 +152,7 @@ export function gridBlock(grid: Grid, input: PreviewInput): LayoutBlock {
         cell.place(canvas, corner.x, corner.y);
         return [{ ...corner, width: cell.width, height: cell.height, column }];
       });
-      drawBus(canvas, bus, { x: cardBox.x + cardWidth - 1, y }, cells);
+      drawBus(canvas, bus, { x: cardBox.x + cardWidth, y }, cells);
       cards.push(cardBox);
       placed.push(...cells);
       rowTop += height + rowGap;
@@ -160,7 +160,7 @@ export function gridBlock(grid: Grid, input: PreviewInput): LayoutBlock {
     for (const [sized, cells] of groupBy(placed, ({ column }) => column)) {
       const { id, card } = sized.column;
       const isOff = card.state === 'down' || card.state === 'failed' || input.previewed.has(id);
-      const start = { x: left + middleOf(sized), y: top + header.height - 1 };
+      const start = { x: left + middleOf(sized), y: top + header.height };
       drawThrough(canvas, start, cells, 'y', isOff ? 'broken' : 'link');
     }
     canvas.lines.push(...uplinkLines(uplinks, cards));

@@ -12,7 +12,7 @@ export const adapterGap = 2;
 export const cellInset = 2;
 
 const limits = {
-  busCard: { min: 116, forLoss: 150, max: 200 },
+  busCard: { min: 120, forLoss: 150, max: 200 },
   column: { min: 40, max: 130 },
   /** Names up to this width count as short. */
   shortName: { head: 72, adapter: 96 },

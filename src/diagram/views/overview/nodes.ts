@@ -126,7 +126,7 @@ export function nodesWithRoles({ cluster, nodeState }: ViewInput, roles: readonl
 }
 
 /** Returns the cards of the secondary replicas and scale-out file servers on the nodes of a card. */
-export function secondariesOf({ id, members }: MergedEntry<NodeWithRoles>, input: PreviewInput): readonly Card[] {
+function secondariesOf({ id, members }: MergedEntry<NodeWithRoles>, input: PreviewInput): readonly Card[] {
   const nodes = members.map(({ node }) => node);
   // They are lost with their node, even if their role keeps running.
   const effect = mergeEffects(members.map((host) => input.preview?.effects.get(host.id)));
