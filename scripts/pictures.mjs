@@ -135,7 +135,7 @@ const windows = {
 /** Pictures of the panel alone. @type {typeof windows} */
 const panels = {
   'docs/images/dependencies': (page) => diagram(page, 'sql-and-file-server', 'dependencies'),
-  'docs/images/storage': (page) => diagram(page, 'luns-and-mount-points', 'storage'),
+  'docs/images/storage': (page) => diagram(page, 'hyper-converged', 'storage'),
   'docs/images/impact': async (page) => {
     const frame = await diagram(page, 'three-node-lab', 'storage');
     await frame.locator('[data-id="disk:CSV2"]').click({ position: { x: 40, y: 12 } });

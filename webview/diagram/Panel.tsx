@@ -171,8 +171,8 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
   // The first rows of *If it fails* would push the findings down.
   const awaitsFaults =
     diagram?.view === 'overview' && !state.singleFaults && !state.partialFaults && !state.haveFaultsEnded;
-  // Only the picture of the cabling has the outside.
-  const lacksSwitches = diagram?.view === 'network' && !diagram.shapes.some(({ kind }) => kind === 'outside');
+  const lacksSwitches =
+    diagram?.view === 'network' && !diagram.shapes.some(({ kind }) => kind === 'switch' || kind === 'adapter');
   const failure = problem?.type === 'failed' && <Failure message={problem.message} send={send} />;
   const onView = (next: typeof view): void => act({ type: 'view', view: next });
   const toggleActions = (): void => act({ type: 'toggleActions' });
