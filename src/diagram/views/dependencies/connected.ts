@@ -128,11 +128,16 @@ function heightsOf({ options, source }: DependencyInput): { readonly wanted: num
 }
 
 /** Lists the forms that can fit the width: first those that also fit the panel, and then the others from the lowest. */
-function* formsThatMayFit(possible: readonly Direction[], graphOf: (form: Form) => BoxGraph, input: DependencyInput): Generator<Form> {
+function* formsThatMayFit(
+  possible: readonly Direction[],
+  graphOf: (form: Form) => BoxGraph,
+  input: DependencyInput,
+): Generator<Form> {
   const { wanted, max } = heightsOf(input);
   const tooHigh: (Form & { readonly height: number })[] = [];
   for (const direction of possible) {
-    const sizeWith = (nodePlace: NodePlace) => leastSizeOf(graphOf({ direction, nodePlace }), { direction, maxBoxWidth });
+    const sizeWith = (nodePlace: NodePlace) =>
+      leastSizeOf(graphOf({ direction, nodePlace }), { direction, maxBoxWidth });
     const narrowest = sizeWith('nowhere');
     if (narrowest.width > input.width) continue;
     for (const nodePlace of nodePlaces) {
