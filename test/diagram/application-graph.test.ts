@@ -8,7 +8,7 @@ import { clusterOf } from '../support/design';
 import { readFixture } from '../support/fixtures';
 import { clusterWith } from './designs';
 import { contentOf, diagramAfter, diagramOf, sourceOf } from './draw';
-import { arrowsIn } from './drawn-needs';
+import { arrowsIn, isMemberRow, isTag } from './drawn-needs';
 import { fitProblems } from './fit';
 import { shop } from './shop';
 import { twelveApplications } from './twelve-applications';
@@ -40,6 +40,13 @@ describe('the graph of applications', () => {
   ])('of %s has each once, with %i lines, in 540 px and without a crossing', (name, lines) =>
     expectOneGraph(readFixture(`applications/${name}.hacluster`), lines),
   );
+
+  it.each([460, 540])('has the volume of every virtual machine as a tag in %i px', async (width) => {
+    const diagram = await diagramOf(readFixture('applications/clinic.hacluster'), { view, width });
+    const rows = diagram.shapes.filter((shape) => shape.kind === 'virtual_machine' && !isTag(shape) && isMemberRow(diagram, shape));
+    const tagged = rows.filter(({ id }) => diagram.shapes.some((tag) => tag.id.startsWith(`tag:${id}>disk:`)));
+    expect([rows.length > 0, tagged]).toEqual([true, rows]);
+  });
 
   it('has twelve with long names in the same way', () => expectOneGraph(twelveApplications, 11));
 

@@ -3,6 +3,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
+import { failureOutcome } from '../../src/server/features/diagram/failure-outcome';
+import { runToEnd } from '../../src/util/slices';
+import { anyDesign } from '../analysis/any-design';
 import { crossingsIn } from '../presentation/impact/graphs';
 import { hasFixedCases } from '../support/property-runs';
 import { draw, shapeOf, sourceWithLosses, stepsOf } from './draw';
@@ -66,7 +69,10 @@ it('the graph of a whole design has each need as a line, fits, and stays in plac
       expect(placesOf(await draw({ ...source, losses: undefined }, { view, ...size }))).toEqual(placesOf(diagram));
       if (!isConnected(diagram)) return;
       connected += 1;
-      expect(placesOf(await draw(source, { view, ...size, selected: machine }))).toEqual(placesOf(diagram));
+      const previewed = [machine];
+      const preview = runToEnd(failureOutcome(source.cluster, previewed)) ?? undefined;
+      const clicked = await draw(source, { view, ...size, selected: machine, previewed }, preview);
+      expect([placesOf(clicked), fitProblems(clicked)]).toEqual([placesOf(diagram), []]);
       expect(diagram.width).toBe(size.width);
       expect(crossingsIn(diagram)).toBeLessThanOrEqual(2);
       const read = needsReader(diagram);
@@ -89,5 +95,17 @@ it('the graph of a whole design stays in place at every step of a run', async ()
       expect(diagrams.flatMap(fitProblems)).toEqual([]);
     }),
     { numRuns: 30 },
+  );
+});
+
+it('the outcomes of any design fit their cards, and move nothing', async () => {
+  await fc.assert(
+    fc.asyncProperty(anyDesign, sizes, async (text, size) => {
+      const source = sourceWithLosses(text);
+      const diagram = await draw(source, { view, ...size });
+      expect(fitProblems(diagram)).toEqual([]);
+      expect(placesOf(await draw({ ...source, losses: undefined }, { view, ...size }))).toEqual(placesOf(diagram));
+    }),
+    { numRuns: 40 },
   );
 });

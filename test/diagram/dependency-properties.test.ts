@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Diagram, Shape } from '../../src/diagram/diagram';
+import type { Diagram } from '../../src/diagram/diagram';
 import { distinct } from '../../src/util/arrays';
 import { anyDesign } from '../analysis/any-design';
 import { contains, diagramOf, draw, shapeOf, stepsOf } from './draw';
-import { all, formatNeed, isMemberRow, isMet, isTag, namesIn, needsReader, type NamedNeed } from './drawn-needs';
+import { all, formatNeed, isMet, isTag, namesIn, needsReader, type NamedNeed } from './drawn-needs';
 import { fitProblems } from './fit';
 
 const view = 'dependencies';
@@ -113,10 +113,7 @@ describe('the Dependencies view of a random design', () => {
         async ({ text, needs, roles }, width, show) => {
           const diagram = await diagramOf(text, { view, width, show, isImage: true });
           const [read, base] = [needsReader(diagram), baseOf(diagram)];
-          // A row has all its tags or, without room, none. Its element then needs another card.
-          const lacksTags = (shape: Shape): boolean =>
-            isMemberRow(diagram, shape) && namesIn(read(shape).tags).length === 0;
-          const ownCards = diagram.shapes.filter((shape) => shape.isReference !== true && !lacksTags(shape));
+          const ownCards = diagram.shapes.filter((shape) => shape.isReference !== true);
           for (const [name, written] of needs) {
             const cards = ownCards.filter((shape) => shape.name === name).map(read);
             if (cards.length === 0 && diagram.show?.shown !== undefined) continue;

@@ -68,6 +68,7 @@ describe.skipIf(!hasBrowser)('a preview (needs scripts/workbench)', () => {
     ['dependencies', 'resource:WEB1', 540],
     ['dependencies', 'resource:WEB1', 1400],
     ['dependencies', 'application:Shop', 465],
+    ['dependencies', 'reference:disk:CSV2', 465],
     ['storage', 'node:H2', 540],
   ] as const)('in %s does not move %s in %d px', async (view, id, width) => {
     const page = await open(shop, { view, size: [width, 780] });
@@ -83,7 +84,7 @@ describe.skipIf(!hasBrowser)('a preview (needs scripts/workbench)', () => {
   });
 
   it('has one graph in Dependencies, and its details stay below a card that is clicked near the bottom', async () => {
-    const page = await open(twelveApplications, { view: 'dependencies', size: [1400, 720] });
+    const page = await open(twelveApplications, { view: 'dependencies', size: [1400, 800] });
     const card = shape(page, 'application:Active Directory Logon');
     const box = () => page.locator('[data-id="application:Active Directory Logon"] rect').first().boundingBox();
     const before = await box();

@@ -121,7 +121,7 @@ export function tagBlocks({ tags = [] }: TaggedCard, width: number): readonly La
   return tags.map((parts) => flow(parts.map(blockOf), width, 0, 0));
 }
 
-/** Returns what a narrow row says if its detail does not fit. */
+/** Returns what a card says if its detail does not fit. */
 function shortDetailOf({ effect, state }: Card): string {
   if (!effect) return stateLook(state)?.word ?? '';
   return effect.outage_ms === undefined ? effectWords[effect.level] : formatRounded(effect.outage_ms);
@@ -186,12 +186,13 @@ function lossCardBlock(usual: TaggedCard, { id, losses, note }: LossLine, width:
   return { width, height: own, place };
 }
 
-/** A card with its detail and tags below its name. A detail that exceeds the space kept for it gives way to the state. */
+/** A card with its detail and tags below its name. A detail that exceeds the space kept for it gives way to a shorter one. */
 export function taggedCardBlock(card: TaggedCard, width: number): LayoutBlock {
   if (card.list) return cardBlock(card, width);
   if (card.narrow) return narrowRowBlock(card, card.narrow.sign, width);
   if (card.lossLine) return lossCardBlock(card, card.lossLine, width);
-  const { detail = '', reservedDetail = detail } = card;
+  const { detail = '' } = card;
+  const reservedDetail = reservedDetailOf(card) || detail;
   const available = width - indent.left - indent.right;
   const title = layOutText({ ...card, detail: undefined }, width);
   const lineCount = reservedDetail === '' ? 0 : wrapText(reservedDetail, available, detailStyle).length;
@@ -199,7 +200,7 @@ export function taggedCardBlock(card: TaggedCard, width: number): LayoutBlock {
   const parts = [...(lineCount > 0 ? [slot] : []), ...tagBlocks(card, available)];
   const below = flow(parts, available, tagGap, 2);
   const room = wrapRows(parts, available, tagGap)[0]?.length === 1 ? available : slot.width;
-  const texts = [detail, stateLook(card.state)?.word ?? '']
+  const texts = [detail, shortDetailOf(card)]
     .map((text) => wrapText(text, room, detailStyle))
     .find(({ length }) => length <= lineCount);
   const top = title.height - 5;
