@@ -83,7 +83,9 @@ export function ownerFrame(
   { color, fill, dashes }: FrameLook = frameLooks.owner,
 ): Tree {
   const box = { x: x + 0.5, y: y + 0.5, width: width - 1, height: height - 1, rx: 3 };
-  return element('rect', { ...box, fill: fill ? ink(fill) : 'none', stroke: ink(color), 'stroke-dasharray': dashes });
+  // A contrast theme has no fill, so the line has to stand out from those between the cells.
+  const line = { stroke: ink(color), 'stroke-width': dashes === undefined ? 1.6 : 1, 'stroke-dasharray': dashes };
+  return element('rect', { ...box, ...line, fill: fill ? ink(fill) : 'none', 'fill-opacity': 0.6 });
 }
 
 /** A line of words at the top of a cell, and the sign that a narrow cell has without them. */

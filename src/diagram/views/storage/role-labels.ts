@@ -126,7 +126,7 @@ export function nameInCell(member: Role, row: StorageRow, width: number, matrix:
   const fits = (text?: string): boolean =>
     text !== undefined && used + detailGap + textWidth(text, detailStyle) <= width;
   const aside = matrix.form.content === 'sizes' ? role.asides.find(fits) : undefined;
-  const asideMarks = aside === undefined ? [] : [label(aside, width, baseline, { anchor: 'end' })];
+  const asideMarks = aside === undefined ? [] : [label(aside, width - 1, baseline, { anchor: 'end' })];
   return labelBlock(role.card, width, lineCount, [...marks, ...asideMarks]);
 }
 
