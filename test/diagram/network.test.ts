@@ -197,6 +197,22 @@ describe('the Network view', () => {
     expect(shapeOf(diagram, 'storage:Array').accessibleName).toContain(paths);
   });
 
+  it('counts a node that lacks the network of a storage as having no path', async () => {
+    const diagram = await diagramOf(uncabledStorage.replace('[LAN, A]', '[LAN]'), { view });
+    expect(shapeOf(diagram, 'storage:Array').accessibleName).toContain('no path from H2');
+  });
+
+  it('says that the workload of a running virtual machine has failed', async () => {
+    const text =
+      'cluster C  network LAN  node A  group G { virtual_machine V { memory = 1GB  workload App { monitored = false } } }';
+    const { drawing } = await diagramAfter(
+      text.replace('node A', 'node A { memory = 8GB }'),
+      ['0s fail workload App'],
+      { view },
+    );
+    expect(toSvgText(drawing)).toContain('App failed');
+  });
+
   it('shows that both ends of a direct cable lose their link', async () => {
     const diagram = await diagramAfter(switchless, ['0s fail adapter NIC2 on node A'], { view });
     expect(['A', 'B'].map((node) => shapeOf(diagram, `adapter:${node}/NIC2`).state)).toEqual(['failed', 'no_link']);

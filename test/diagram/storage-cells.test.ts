@@ -30,7 +30,7 @@ describe('a cell of the Storage view', () => {
       'disk:FINANCE-CSV1>resource:FINANCE-VM1',
       ['FINANCE-', 'VM1'],
     ],
-    [{ nodes: 2, machines: 30, volumes: 1 }, 'disk:CSV1>resource:VM1', ['VM1', '60 GB']],
+    [{ nodes: 2, machines: 30, volumes: 1 }, 'disk:CSV1>resource:VM1', ['VM1']],
     [{ nodes: 16, machines: 64, volumes: 1 }, 'disk:CSV1>resource:VM1>mark', []],
     [{ nodes: 16, machines: 80, volumes: 1 }, 'merged:disk:CSV1>node:HV1/online', ['5']],
     [{ nodes: 6, machines: 54, volumes: 1 }, 'merged:disk:CSV1>node:HV1/online', ['9 VMs']],
@@ -51,8 +51,27 @@ describe('a cell of the Storage view', () => {
     ${['A', 'B', 'D', 'E', 'F'].map((name) => `node ${name} { memory = 8GB }`).join('\n')}
     group SQL { owner = A  physical_disk Data { possible_owners = [A, B] } }`;
 
+  const manyRestricted = [
+    'cluster C  storage SAN',
+    ...Array.from({ length: 20 }, (_, at) => {
+      const owners = `[N0, N${1 + (at % 2)}, N${3 + (at % 13)}]`;
+      return `disk D${at} { storage = SAN }  group G${at} { owner = N0  physical_disk D${at} { possible_owners = ${owners} } }`;
+    }),
+    ...Array.from({ length: 16 }, (_, at) => `node N${at} { memory = 8GB }`),
+  ].join('\n');
+  const iscsi = `cluster C  network LAN  network Paths { role = none }  node A { memory = 8GB }  node B { memory = 8GB }
+    storage SAN { kind = iscsi  networks = [Paths] }  disk CSV { storage = SAN  shared_volume = true }`;
+
   it.each([
     [restricted, [], 'disk:Data>node:D', 'D is not a possible owner of Data'],
+    [
+      manyRestricted,
+      [],
+      'merged:storage:SAN/disk/online/false/false//N0>node:N2',
+      'N2 is not a possible owner of D0, D2',
+    ],
+    [iscsi, ['0s disconnect node B from network Paths'], 'disk:CSV>node:B', 'B has no path to SAN'],
+    [iscsi, ['0s fail network Paths'], 'disk:CSV>node:B', 'B has no path to SAN'],
     [stretched, [], 'disk:CSV1>node:S1', 'S1 only has a path to the replica'],
     [lab.replace('LAB-02, LAB-03]', 'LAB-02]'), [], 'disk:CSV1>node:LAB-03', 'LAB-03 has no path to Array'],
     [lab, ['0s disconnect node LAB-03 from storage Array'], 'disk:CSV1>node:LAB-03', 'goes through the owner'],

@@ -91,18 +91,24 @@ describe('the Storage view of random designs', () => {
         fc.pre(cluster.nodes.all.length <= 16);
         const diagram = await draw(source, { view: 'storage', isImage: true });
         const owners = stateViewOf(cluster, source.state, source.deviations);
-        for (const disk of cluster.disks.all.filter(({ values }) => values.shared_volume && source.run)) {
+        for (const disk of cluster.disks.all.filter(({ values }) => values.shared_volume)) {
           const frame = diagram.shapes.find(({ id }) => id === `owner:${ids.disk(disk.name)}`);
-          expect(frame && nodeAbove(diagram, frame)).toBe(owners.ownerOfDisk(disk));
+          const owner = source.sharedDisks?.get('disk', disk.name, 'owner') ?? owners.ownerOfDisk(disk);
+          expect(frame && nodeAbove(diagram, frame)).toBe(owner);
         }
         const hasSquares = JSON.stringify(diagram.drawing).includes('a number counts');
-        for (const [at, machine] of cluster.virtualMachines.all.entries()) {
-          const row = shapeOf(diagram, moment.volumes[at] ?? '');
-          const name = shapeOf(diagram, `${row.id}>${machineId(machine)}`);
-          const inCell = hasSquares ? diagram.shapes.find(({ id }) => id === `${name.id}>mark`) : name;
-          const host = owners.hostOf(machine);
-          expect(contains(row, name)).toBe(true);
-          if (inCell && host !== undefined) expect(nodeAbove(diagram, inCell)).toBe(host);
+        const places = cluster.virtualMachines.all.map((machine, at) => ({
+          machine,
+          volume: moment.volumes[at] ?? '',
+          host: owners.hostOf(machine),
+        }));
+        for (const { machine, volume, host } of places) {
+          const name = shapeOf(diagram, `${volume}>${machineId(machine)}`);
+          expect(contains(shapeOf(diagram, volume), name)).toBe(true);
+          const neighbors = places.filter((other) => other.volume === volume && other.host === host);
+          const isCounted = hasSquares && neighbors.length > 4;
+          if (host === undefined || isCounted) continue;
+          expect(nodeAbove(diagram, hasSquares ? shapeOf(diagram, `${name.id}>mark`) : name)).toBe(host);
         }
       }),
       { numRuns: 80 },

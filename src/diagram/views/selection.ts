@@ -21,6 +21,11 @@ export interface PreviewInput extends ViewInput {
   readonly preview: FailurePreview | undefined;
 }
 
+/** Whether an element stays down after the failure of a preview. */
+export function failsInPreview(id: string, { preview }: PreviewInput): boolean {
+  return preview?.effects.get(id)?.level === 'down';
+}
+
 /** Marks the names in a merged card to which its effect applies. */
 function withMarkedNames<T extends Card>(card: T, preview: FailurePreview | undefined): T {
   const { list, effect } = card;

@@ -106,8 +106,13 @@ export class InfrastructureStates {
     return this.connectivity.hasLink(node, network) && !this.isDisconnected(node, network);
   }
 
+  /** Whether the cables and networks from a node to a storage work. Either end can be down itself. */
   hasPath(node: ClusterNode, storage: Storage): boolean {
-    return this.connectivity.reachesStorage(node, storage) && !this.isDisconnected(node, storage);
+    const networks = pathNetworksOf(storage).flatMap(({ key }) => this.#moment.cluster.networks.get(key) ?? []);
+    const works = (network: Network): boolean =>
+      isConnected(node, network) && observedAt(this.#moment, network) !== 'down' && !this.isDisconnected(node, network);
+    const hasNetwork = networks.length === 0 || networks.some(works);
+    return hasNetwork && this.connectivity.reachesStorage(node, storage) && !this.isDisconnected(node, storage);
   }
 
   /** Whether a role is down because no other node can confirm that a network works on this node. */
@@ -167,11 +172,7 @@ export class InfrastructureStates {
   }
 
   #canUse(node: ClusterNode, storage: Storage): boolean {
-    const networks = pathNetworksOf(storage).flatMap(({ key }) => this.#moment.cluster.networks.get(key) ?? []);
-    const works = (network: Network): boolean =>
-      observedAt(this.#moment, network) !== 'down' && !this.isDisconnected(node, network);
-    const hasNetwork = networks.length === 0 || networks.some(works);
-    return this.nodeState(node) !== 'down' && hasNetwork && this.hasPath(node, storage);
+    return this.nodeState(node) !== 'down' && this.hasPath(node, storage);
   }
 
   /** Whether the cluster runs, but only nodes outside it can use a storage. */

@@ -20,7 +20,7 @@ import { deviceCard, networkCard, networkRoles } from '../elements';
 import type { ViewInput } from '../input';
 import { withLoss } from '../losses';
 import { stateDetail } from '../roles';
-import type { PreviewInput } from '../selection';
+import { failsInPreview, type PreviewInput } from '../selection';
 
 export interface Bus {
   /** `loose` holds the adapters whose cables have no other end. */
@@ -55,8 +55,9 @@ export function uncabledNetworksOf({ networks, nodes }: Cluster): readonly Netwo
   return networks.all.filter(({ key }) => nodes.all[0]?.adapterNetworks.has(key) !== true);
 }
 
-/** Whether a network is down for all its nodes. */
-export function isNetworkDown(network: Network, { statuses }: ViewInput): boolean {
+/** Whether a network is down for all its nodes, or is the one that fails in the preview. */
+export function isNetworkDown(network: Network, { statuses, previewed }: ViewInput): boolean {
+  if (previewed.has(ids.network(network.name))) return true;
   const state = statuses.infrastructure.networkState(network);
   return state !== 'up' && state !== 'partitioned' && state !== 'counts_as_failed';
 }
@@ -80,9 +81,8 @@ function networkChip(network: Network, scope: string, input: ViewInput): Card {
 
 /** Returns every line. Those of switches and networks keep the order of the file. */
 export function busesOf(input: PreviewInput): readonly Bus[] {
-  const { cluster, statuses, preview, options } = input;
+  const { cluster, statuses, options } = input;
   const plugged = groupBy(adaptersOf(cluster), (adapter) => busIdOf(cluster, adapter));
-  const failsInPreview = (id: string): boolean => preview?.effects.get(id)?.level === 'down';
   const chipsOf = (id: string): readonly Card[] =>
     cluster.networks.all
       .filter((network) => plugged.get(id)?.some((adapter) => carries(adapter, network)))
@@ -102,8 +102,17 @@ export function busesOf(input: PreviewInput): readonly Bus[] {
       networks: chipsOf(card.id),
       facts: [],
       hasStatusLine: hasStatusLine(card),
-      isDown: statuses.infrastructure.isDeviceDown(device) || failsInPreview(card.id),
+      isDown: statuses.infrastructure.isDeviceDown(device) || failsInPreview(card.id, input),
     };
+  };
+  const isAdapterDown = (adapter: Adapter): boolean => {
+    const networks = cluster.networks.all.filter((network) => carries(adapter, network));
+    const areNetworksDown = networks.length > 0 && networks.every((network) => isNetworkDown(network, input));
+    return (
+      areNetworksDown ||
+      statuses.infrastructure.isDeviceDown(adapter) ||
+      failsInPreview(deviceId(cluster, adapter), input)
+    );
   };
   const cableBus = (id: string, adapters: readonly Adapter[]): Bus => ({
     type: id === looseId ? 'loose' : 'cable',
@@ -111,9 +120,7 @@ export function busesOf(input: PreviewInput): readonly Bus[] {
     networks: chipsOf(id),
     facts: [],
     hasStatusLine: false,
-    isDown: adapters.some(
-      (adapter) => statuses.infrastructure.isDeviceDown(adapter) || failsInPreview(deviceId(cluster, adapter)),
-    ),
+    isDown: adapters.some(isAdapterDown),
   });
   const networkBus = (network: Network): Bus => {
     const card = networkCard(network, input);
@@ -124,7 +131,7 @@ export function busesOf(input: PreviewInput): readonly Bus[] {
       networks: [],
       facts,
       hasStatusLine: hasStatusLine(card),
-      isDown: isNetworkDown(network, input) || input.previewed.has(card.id),
+      isDown: isNetworkDown(network, input),
     };
   };
   const cables = [...plugged].filter(([id]) => id.startsWith(looseId));

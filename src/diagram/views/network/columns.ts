@@ -16,8 +16,8 @@ import type { Card } from '../../layout/card';
 import { cabledStorages, cablesOf, networkNames, type CableLink, type LinkEnd } from '../../links';
 import { deviceCard, elementCard, hasWorkingPath, storageCard } from '../elements';
 import { someNames } from '../image-names';
-import type { ViewInput } from '../input';
 import { stateDetail, type Role } from '../roles';
+import { failsInPreview, type PreviewInput } from '../selection';
 import { busIdOf, isNetworkDown, uncabledNetworksOf, type Bus } from './buses';
 import { clientNetworksOf } from './summary';
 
@@ -46,7 +46,7 @@ export interface Column {
 }
 
 class ColumnBuilder {
-  readonly #input: ViewInput;
+  readonly #input: PreviewInput;
   readonly #buses: ReadonlyMap<string, Bus>;
   readonly #links: readonly CableLink[];
   readonly #uncabled: readonly Network[];
@@ -55,7 +55,7 @@ class ColumnBuilder {
   /** The blocks of the adapters with an error or a warning. One in `defaults` stands for an adapter of each node. */
   readonly #warned: ReadonlySet<Adapter['block']>;
 
-  constructor(buses: readonly Bus[], input: ViewInput) {
+  constructor(buses: readonly Bus[], input: PreviewInput) {
     const { cluster, source, previewed, findings } = input;
     this.#input = input;
     this.#buses = new Map(buses.map((bus) => [bus.card.id, bus]));
@@ -207,27 +207,35 @@ class ColumnBuilder {
     const networks = cluster.networks.all.filter(({ key }) => pathNetworksOf(storage).some((own) => own.key === key));
     const available = networks.filter((network) => !isNetworkDown(network, input));
     const pathCount = (node: ClusterNode): number => {
-      if (!hasWorkingPath(node, storage, input)) return 0;
+      if (!hasWorkingPath(node, storage, input) || failsInPreview(ids.storage(storage.name), input)) return 0;
       const usable = available.filter((network) => infrastructure.hasLink(node, network));
       const adapters = infrastructure.connectivity
         .workingPaths(node, storage)
+        .filter((adapter) => !failsInPreview(deviceId(cluster, adapter), input))
         .filter((adapter) => usable.some((network) => carries(adapter, network)));
       return adapters.length + usable.filter((network) => uncabled.includes(network)).length;
     };
-    const attached = networks.length > 0 ? cluster.nodes.all.filter((node) => reaches(node, storage)) : [];
+    const site = siteOf(cluster, storage);
+    const isMeantToReach = (node: ClusterNode): boolean =>
+      storage.values.nodes?.some(({ key }) => key === node.key) ??
+      (site === undefined || site === siteOf(cluster, node));
+    const attached = cluster.nodes.all.filter(
+      (node) => networks.length > 0 && (reaches(node, storage) || isMeantToReach(node)),
+    );
     const counts = attached.map(pathCount);
     const least = Math.min(...counts);
     const paths = least === 0 ? 'no path' : formatCount(least, 'path');
     const fewest = attached.filter((_, index) => counts[index] === least);
     if (attached.length === 0) return { detail: undefined };
-    if (fewest.length === attached.length) return { detail: `${paths} per node` };
+    if (fewest.length === attached.length)
+      return least === 0 ? { detail: paths, detailColor: 'failed' } : { detail: `${paths} per node` };
     const detail = `${paths} from ${someNames(fewest, 'node', input)}`;
     return { detail, detailColor: least === 0 ? 'failed' : 'warning' };
   }
 }
 
 /** Returns a column for each element, before any are merged. */
-export function columnsOf(buses: readonly Bus[], roles: readonly Role[], input: ViewInput): readonly Column[] {
+export function columnsOf(buses: readonly Bus[], roles: readonly Role[], input: PreviewInput): readonly Column[] {
   const { cluster, source } = input;
   const builder = new ColumnBuilder(buses, input);
   const down = source.run ? roles.filter(({ service }) => service === 'unavailable') : [];

@@ -23,7 +23,7 @@ const levelHeight = 20;
 function placeLink(canvas: Canvas, card: Card, [from, to]: readonly [number, number], top: number, bottom: number) {
   const x = Math.round((from + to - linkSize.width) / 2);
   const y = top + linkSize.height / 2;
-  const style = card.state === 'up' ? 'link' : 'failed';
+  const style = card.state === 'up' && card.effect?.level !== 'down' ? 'link' : 'failed';
   canvas.cards.push({ ...card, ...linkSize, x, y: top, style: 'chip', text: undefined, marks: [] });
   canvas.marks.push(label('link', x + linkSize.width / 2, y + 4, { color: 'text', anchor: 'middle' }));
   for (const [end, edge] of [

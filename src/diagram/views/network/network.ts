@@ -12,7 +12,7 @@ import { someNames } from '../image-names';
 import type { View, ViewInput } from '../input';
 import { linkCards, shownLinks } from '../overview/sites';
 import { rolesOf } from '../roles';
-import { withEffectColors, type PreviewInput } from '../selection';
+import { withEffect, withEffectColors, type PreviewInput } from '../selection';
 import { busesOf, type Bus } from './buses';
 import { columnsOf } from './columns';
 import { gridBlock, type Grid } from './grid';
@@ -62,7 +62,7 @@ export function networkView(input: PreviewInput): View {
   const uplinks = uplinksOf(buses, input);
   const fits = (groups: readonly ColumnGroup[]): boolean => fitsWidth(buses, groups, width - uplinksWidth(uplinks));
   const { groups, unfolded } = arrangeColumns(columnsOf(buses, roles, input), fits, input);
-  const links = shownLinks(input);
+  const links = shownLinks(input).map((link) => ({ ...link, card: withEffect(link.card, input) }));
   const areLinksDrawn = input.sites.length <= maxLinkedSites;
   const grid: Grid = { buses: shownBuses(buses, groups), groups, uplinks, siteLinks: areLinksDrawn ? links : [] };
   const folds = unfolded.map((card) => cardBlock({ ...card, style: 'plain' }, width));

@@ -117,8 +117,11 @@ function roleLine(
     const state = isDown && card.state === 'online' ? undefined : card.state;
     return { ...card, state, id: network && !entry.toggle ? `${scope}>${card.id}` : card.id };
   };
-  const hasCard = ({ toggle, members: [{ info, address }] }: MergedEntry<Role>): boolean =>
-    toggle !== undefined || address !== undefined || (network !== undefined && info.machines.length === 0);
+  const hasCard = ({ toggle, members: [{ info, address, problem }] }: MergedEntry<Role>): boolean =>
+    toggle !== undefined ||
+    problem !== undefined ||
+    address !== undefined ||
+    (network !== undefined && info.machines.length === 0);
   const named = entries.filter((entry) => !hasCard(entry));
   const names = named.map((entry) => nameBlock(cardOf(entry), entry === named.at(-1), input.width));
   const cards = entries.filter(hasCard).map((entry) => roleCardBlock(cardOf(entry), entry, input));

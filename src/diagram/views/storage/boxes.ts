@@ -274,7 +274,7 @@ export function diskBox(entry: MergedEntry<DiskGroup>, width: number, fullWidth:
   const [firstDisk] = entry.members[0].disks;
   const card = {
     ...heading,
-    detail: joinDetails(heading.detail, describePreviewedMove(firstDisk, heading.effect, input)),
+    detail: joinDetails(heading.detail, describePreviewedMove([firstDisk], heading.effect, input)),
   };
   const { rows, files, paths } = boxRows(entry.members[0], width - 2, fullWidth, input);
   const text = layOutText(card, width, card.state === undefined && !card.effect ? -21 : 0);

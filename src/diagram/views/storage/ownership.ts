@@ -5,6 +5,7 @@ import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode, Storage } from '../../../model/elements';
 import { groupOfDisk, possibleOwners } from '../../../model/owners';
 import { groupBy } from '../../../util/arrays';
+import { formatCount } from '../../../util/text';
 import { locationKey, type PathRoot } from '../../files';
 import { countDisks, hasPathToCopy, hasWorkingPath, ownedDisksOf, type OwnedDisk } from '../elements';
 import type { ViewInput } from '../input';
@@ -74,6 +75,12 @@ function itemsAt<T>(items: readonly T[], indexes: readonly number[]): readonly T
 
 export function nameOrCount(disks: readonly OwnedDisk[]): string {
   return disks.length === 1 ? (disks[0]?.name ?? '') : countDisks(disks);
+}
+
+/** Returns the name of a single node, or else their number. */
+export function nameOrCountNodes(names: readonly (string | undefined)[]): string | undefined {
+  const [first, ...others] = new Set(names.filter((name) => name !== undefined));
+  return others.length === 0 ? first : formatCount(others.length + 1, 'node');
 }
 
 /** The disks of a design at one step. */

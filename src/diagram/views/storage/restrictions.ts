@@ -26,6 +26,7 @@ export interface Restriction extends RestrictionLook {
 /** Only a missing path of a possible owner is a fault. */
 const looks = {
   excluded: { words: 'may not own', legend: 'may not own or reach the disk', color: 'muted' },
+  partlyExcluded: { words: 'not all', legend: 'may not own all these disks', color: 'warning' },
   replica: { words: 'replica', legend: 'may not own or reach the disk', color: 'muted' },
   unconnected: { words: 'no path', legend: 'may not own or reach the disk', color: 'muted' },
   redirected: { words: 'redirected', legend: 'redirected', color: 'warning' },
@@ -53,11 +54,18 @@ function nodesWithoutPath({ disks }: StorageRow, { ownership }: StorageInput): R
 export function restrictionsOf(row: StorageRow, input: StorageInput): readonly (Restriction | undefined)[] {
   const { disks, storage } = row;
   const cut = nodesWithoutPath(row, input);
+  const restricted = disks.flatMap((disk) => {
+    const owners = input.ownership.restrictedOwnersOf(disk);
+    return owners ? { name: disk.name, owners } : [];
+  });
   return input.cluster.nodes.all.map((node) => {
-    const isExcluded = (disk: OwnedDisk): boolean => input.ownership.restrictedOwnersOf(disk)?.includes(node) === false;
-    if (disks.length > 0 && disks.every(isExcluded))
+    const excluded = restricted.filter(({ owners }) => !owners.includes(node));
+    if (excluded.length > 0 && excluded.length === disks.length)
       return { ...looks.excluded, reason: `${node.name} is not a possible owner of ${nameOrCount(disks)}` };
-    if (!storage || hasWorkingPath(node, storage, input)) return undefined;
+    if (!storage || hasWorkingPath(node, storage, input)) {
+      const reason = `${node.name} is not a possible owner of ${someNames(excluded, 'disk', input)}`;
+      return excluded.length > 0 ? { ...looks.partlyExcluded, reason } : undefined;
+    }
     const noPath = `${node.name} has no path to ${storage.name}`;
     if (disks.every(({ disk }) => hasPathToCopy(node, disk, input)))
       return { ...looks.replica, reason: `${node.name} only has a path to the replica` };

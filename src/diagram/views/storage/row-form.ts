@@ -72,10 +72,17 @@ export function nameWidthIn(width: number, namesPerLine: number): number {
   return Math.floor((width + nameGap) / namesPerLine) - nameGap;
 }
 
-function contentFor(rows: readonly RowUse[], width: number, { cluster }: StorageInput): RowForm['content'] {
+function contentFor(
+  rows: readonly RowUse[],
+  width: number,
+  namesPerLine: number,
+  { cluster }: StorageInput,
+): RowForm['content'] {
   const maxLines = width >= minWrappedName ? 2 : 1;
   const fitsName = ({ info }: Role): boolean => wrapName(info.name, width, detailStyle).length <= maxLines;
   if (!rows.every(({ users }) => users.every(fitsName))) return 'squares';
+  // A size between two names would seem to belong to the second.
+  if (namesPerLine > 1) return 'names';
   const fitsSize = ({ info }: Role, keys: readonly string[]): boolean => {
     const { size } = describeSpace(info, keys, cluster);
     return size === undefined || textWidth(info.name + size, detailStyle) + detailGap <= width;
@@ -100,7 +107,7 @@ export function rowFormOf(
   const namesPerLine = Math.ceil(fullest / maxNamesBelowEachOther);
   const width = nameWidthIn((columns?.width ?? 0) - 2 * cellInset, namesPerLine);
   const isTooFull = namesPerLine > 1 && width < minWrappedName;
-  const content = !columns || isTooFull ? 'squares' : contentFor(rows, width, input);
+  const content = !columns || isTooFull ? 'squares' : contentFor(rows, width, namesPerLine, input);
 
   const namesHeight =
     content === 'squares' ? 0 : sumBy(rows, (row) => Math.ceil(row.fullest / namesPerLine)) * lineHeight;

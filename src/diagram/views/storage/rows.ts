@@ -28,6 +28,7 @@ import {
   fillBar,
 } from './contents';
 import type { Matrix, StorageRow } from './matrix';
+import { nameOrCountNodes } from './ownership';
 import { describeDegraded, describeResiliency } from './pools';
 import { describePaths, describePossibleOwners } from './restrictions';
 import { roleLine } from './role-line';
@@ -45,12 +46,6 @@ const barWidth = 44;
 const minMergedRows = 8;
 /** In a narrower column, a cell has no words for its owner or a missing path, so the title has them. */
 const minCellForWords = 70;
-
-/** Returns the name of a single node, or else their number. */
-function nameOrCountNodes(names: readonly (string | undefined)[]): string | undefined {
-  const [first, ...others] = new Set(names.filter((name) => name !== undefined));
-  return others.length === 0 ? first : formatCount(others.length + 1, 'node');
-}
 
 function describeOwners(disks: readonly OwnedDisk[], { input }: Matrix): string {
   const owners = nameOrCountNodes(disks.map(({ owner }) => owner));
@@ -142,7 +137,7 @@ function diskTitle(owned: OwnedDisk, contents: readonly DiskContent[], { input }
     roleId: role?.id,
     detail: joinDetails(
       state === 'degraded' ? undefined : stateDetail(state)?.detail,
-      describePreviewedMove(owned, input.preview?.effects.get(role?.id ?? id), input),
+      describePreviewedMove([owned], input.preview?.effects.get(role?.id ?? id), input),
       isPassthrough ? 'pass-through' : undefined,
       kind === 'shared_volume' ? undefined : formatVolumePaths(disk),
       describeResiliency(owned, input),
@@ -167,7 +162,12 @@ function diskRow({ id, members, toggle }: MergedEntry<OwnedDisk>, matrix: Matrix
     return rowBlock(diskTitle(first, contents, matrix), row, contents, matrix);
   }
   const trouble = state === 'degraded' ? undefined : stateDetail(state)?.detail;
-  const detail = joinDetails(trouble, describeResiliency(first, input), namesBehindCount(members, input));
+  const detail = joinDetails(
+    trouble,
+    describePreviewedMove(members, undefined, input),
+    describeResiliency(first, input),
+    namesBehindCount(members, input),
+  );
   return rowBlock({ id, members, toggle, kind, name: countDisks(members), state, detail }, row, [], matrix);
 }
 

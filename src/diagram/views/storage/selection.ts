@@ -1,14 +1,15 @@
 /** A selection in the Storage view: the disks and storages that it needs, and the effect of its failure on merged cards. */
 
+import { formatNumber } from '../../../util/text';
 import { locationKey } from '../../files';
 import { ids } from '../../ids';
 import type { Card } from '../../layout/card';
 import { mergeEffects, type Effect } from '../../preview';
-import type { OwnedDisk } from '../elements';
+import { ownerAfterFailure, type OwnedDisk } from '../elements';
 import { isOff, type Role } from '../roles';
 import { withEffect } from '../selection';
 import { locationsOf } from './contents';
-import type { Ownership, StorageInput } from './ownership';
+import { nameOrCountNodes, type Ownership, type StorageInput } from './ownership';
 
 /** Returns the ids of the disks and storages that the selected role or disk needs. */
 export function storageNeededBySelection({ input, roles, disks }: Ownership): ReadonlySet<string> {
@@ -45,11 +46,14 @@ export function markRoleCard(card: Card, roles: readonly Role[], input: StorageI
 
 /** A preview leaves the disks of a role with their former owner, so words say where they go. */
 export function describePreviewedMove(
-  { disk, owner }: OwnedDisk,
+  disks: readonly OwnedDisk[],
   effect: Effect | undefined,
-  { afterFailure }: StorageInput,
+  input: StorageInput,
 ): string | undefined {
-  const newOwner = afterFailure?.diskOwners.get(disk.key);
-  if (newOwner === undefined || newOwner === owner) return undefined;
-  return `${effect?.level === 'down' ? 'stays down on' : 'moves to'} ${newOwner}`;
+  if (!input.afterFailure) return undefined;
+  const moving = disks.filter((disk) => ownerAfterFailure(disk, input) !== disk.owner);
+  const targets = nameOrCountNodes(moving.map((disk) => ownerAfterFailure(disk, input)));
+  if (targets === undefined) return undefined;
+  if (disks.length > 1) return `${formatNumber(moving.length)} ${moving.length === 1 ? 'moves' : 'move'} to ${targets}`;
+  return `${effect?.level === 'down' ? 'stays down on' : 'moves to'} ${targets}`;
 }
