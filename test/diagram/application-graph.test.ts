@@ -43,7 +43,9 @@ describe('the graph of applications', () => {
 
   it.each([460, 540])('has the volume of every virtual machine as a tag in %i px', async (width) => {
     const diagram = await diagramOf(readFixture('applications/clinic.hacluster'), { view, width });
-    const rows = diagram.shapes.filter((shape) => shape.kind === 'virtual_machine' && !isTag(shape) && isMemberRow(diagram, shape));
+    const rows = diagram.shapes.filter(
+      (shape) => shape.kind === 'virtual_machine' && !isTag(shape) && isMemberRow(diagram, shape),
+    );
     const tagged = rows.filter(({ id }) => diagram.shapes.some((tag) => tag.id.startsWith(`tag:${id}>disk:`)));
     expect([rows.length > 0, tagged]).toEqual([true, rows]);
   });

@@ -66,7 +66,7 @@ function diskFacts(disk: Disk, { stateView, source }: DependencyInput): string {
   const { size, shared_volume } = disk.values;
   const noun = shared_volume ? 'CSV' : 'Disk';
   const storage = disk.replica && !source.run ? stateView.sourceStorageOf(disk) : undefined;
-  return joinDetails(size === undefined ? noun : formatBytes(size), storage && `on ${storage.name}`);
+  return joinDetails(size === undefined ? undefined : formatBytes(size), storage && `on ${storage.name}`) || noun;
 }
 
 function diskDetail(disk: Disk, input: DependencyInput): string {
