@@ -104,7 +104,7 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
     ({ untested }) => untested === 0,
   );
   const rows = singleFaultRows(cluster, found);
-  const losses = lossesOfDesign(cluster, found.results);
+  const losses = lossesOfDesign(cluster, found);
   const applications = [...applicationFaultRows(cluster, found)].map(([name, own]) => ({
     id: ids.application(name),
     rows: own,

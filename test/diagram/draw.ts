@@ -41,8 +41,8 @@ export function sourceOf(text: string): DiagramSource {
 /** The same with the outcomes of its single failures. */
 export function sourceWithLosses(text: string): DiagramSource {
   const source = sourceOf(text);
-  const { results } = runToEnd(designFailures(new FailureSimulator(source.cluster)));
-  return { ...source, losses: lossesOfDesign(source.cluster, results) };
+  const faults = runToEnd(designFailures(new FailureSimulator(source.cluster)));
+  return { ...source, losses: lossesOfDesign(source.cluster, faults) };
 }
 
 export function diagramOf(text: string, options: Options): Promise<Diagram> {

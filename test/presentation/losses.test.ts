@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { detailStyle } from '../../src/diagram/layout/card';
 import { textWidth } from '../../src/diagram/paint/text';
 import { minLossWidth, type Losses } from '../../src/diagram/views/losses';
+import { clusterWith } from '../diagram/designs';
 import { sourceWithLosses } from '../diagram/draw';
 import { exampleText } from '../diagram/examples';
 
@@ -19,21 +20,42 @@ disk CSV2 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Vol
 group WEB { virtual_machine WEB { memory = 4GB } }
 application Shop { needs = WEB }`;
 
+const withAsyncReplica = `cluster C { version = "2022"  quorum { witness = "cloudwitness" } }
+node A { memory = 64GB }  node B { memory = 64GB }  storage S1  storage S2
+disk CSV1 { storage = S1  shared_volume = true  volume "C:/ClusterStorage/V1"
+  replica S2 { mode = asynchronous  failover_mode = automatic } }
+group DB { virtual_machine DB { memory = 1GB  vhd "C:/ClusterStorage/V1/db.vhdx" } }
+application Shop { needs = DB }`;
+const tooManyDisks = `${clusterWith({ nodes: 4, machines: 501, volumes: 0 })}\napplication Shop { needs = VM1 }`;
+
 describe('what a card says about its failure', () => {
   it.each([
     [withMail, 'disk:CSV1', 'if lost: Post, 3 VMs'],
     [withMail, 'switch:LAN1', 'if lost: interrupts Post, 1 VM'],
     [withMail, 'switch:SAN1', 'if lost: no outage'],
     [withoutFiles, 'disk:CSV1', 'if lost: not tested'],
+    [withAsyncReplica, 'storage:S1', 'if lost: may lose data'],
+    [exampleText('guests'), 'storage:Guest iSCSI', 'if lost: Orders database'],
     [exampleText('hyper-converged'), 'storage:Pool', undefined],
   ])('is the outcome of that failure (%#)', (text, id, wording) => {
     expect(lossesIn(text).ofElement.get(id)?.wordings[0]).toBe(wording);
   });
 
-  it.each([withMail, withoutFiles, exampleText('guests')])('has a wording for the narrowest card (%#)', (text) => {
-    const shortest = Array.from(lossesIn(text).ofElement.values(), ({ wordings }) => wordings.at(-1) ?? '');
-    expect(shortest.filter((wording) => textWidth(wording, detailStyle) > minLossWidth)).toEqual([]);
+  it('leaves out the roles before the applications', () => {
+    expect(lossesIn(withMail).ofElement.get('disk:CSV1')?.wordings.slice(0, 3)).toEqual([
+      'if lost: Post, 3 VMs',
+      'if lost: 1 app, 3 VMs',
+      'if lost: Post',
+    ]);
   });
+
+  it.each([withMail, withoutFiles, withAsyncReplica, exampleText('guests')])(
+    'has a wording for the narrowest card (%#)',
+    (text) => {
+      const shortest = Array.from(lossesIn(text).ofElement.values(), ({ wordings }) => wordings.at(-1) ?? '');
+      expect(shortest.filter((wording) => textWidth(wording, detailStyle) > minLossWidth)).toEqual([]);
+    },
+  );
 });
 
 describe('the single failures that keep an application down', () => {
@@ -42,5 +64,12 @@ describe('the single failures that keep an application down', () => {
     [withoutFiles, 'application:Shop', 'stays down if SAN fails; not all is tested', ['storage:SAN']],
   ])('are named in a sentence (%#)', (text, id, predicate, elements) => {
     expect(lossesIn(text).ofApplication.get(id)).toEqual({ predicate, elements });
+  });
+
+  it.each([
+    [withAsyncReplica, 'It may lose data if S1 fails'],
+    [tooManyDisks, 'not all is tested'],
+  ])('come with what else is known (%#)', { tags: 'slow' }, (text, words) => {
+    expect(lossesIn(text).ofApplication.get('application:Shop')?.predicate).toContain(words);
   });
 });

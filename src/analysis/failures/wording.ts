@@ -108,6 +108,19 @@ export function describeServices(
   return describeState(state, who, services.length);
 }
 
+/** Replaces each service that still runs in part by the roles that are down. */
+export function partsThatAreDown(
+  services: readonly Service[],
+  lost: readonly Loss[],
+): readonly (Service & { readonly isPartial?: boolean })[] {
+  const partsOf = new Map(lost.filter(({ parts }) => parts).map(({ service, parts }) => [service, parts]));
+  return services.flatMap(
+    (service) =>
+      partsOf.get(service)?.map(({ name, isPartial }) => ({ ...service, kind: 'group' as const, name, isPartial })) ??
+      service,
+  );
+}
+
 /**
  * Returns `SQL stays down` or `3 VMs stay down, and Sales is only partially online`. `lost` says what is left of the
  * services. As in the result of a run, one or two roles are named in place of their guest cluster.
@@ -118,11 +131,7 @@ export function describeDown(
   format: (some: readonly Service[]) => string = formatServices,
 ): string {
   const partsOf = new Map(lost.filter(({ parts }) => parts).map(({ service, parts }) => [service, parts]));
-  const named = services.flatMap(
-    (service) =>
-      partsOf.get(service)?.map(({ name, isPartial }) => ({ ...service, kind: 'group' as const, name, isPartial })) ??
-      service,
-  );
+  const named = partsThatAreDown(services, lost);
   const isPartial = (one: Service & { readonly isPartial?: boolean }): boolean =>
     one.isPartial ?? partsOf.get(one)?.every((part) => part.isPartial) ?? false;
   const byState = groupBy(named.length <= 2 ? named : services, (one) => (isPartial(one) ? 'partial' : 'down'));

@@ -125,7 +125,7 @@ export async function writeReport(
   const report = clusterReport(source);
   if (format === 'markdown') return markdownReport(report, origin);
   const { cluster } = source.design;
-  const losses = lossesOfDesign(cluster, source.failures.results);
+  const losses = lossesOfDesign(cluster, source.failures);
   return htmlReport(report, await drawDiagrams(cluster, report, layout, losses), origin);
 }
 

@@ -3,8 +3,14 @@
 import { allDown, lostApplications } from '../../analysis/failures/outcome';
 import type { Fault } from '../../analysis/failures/faults';
 import { servicesOf, type Service } from '../../analysis/failures/services';
-import { formatApplications, formatFailed, formatServiceCount, formatServices } from '../../analysis/failures/wording';
-import type { SingleFault } from '../../analysis/tolerance/single-faults';
+import {
+  formatApplications,
+  formatFailed,
+  formatServiceCount,
+  formatServices,
+  partsThatAreDown,
+} from '../../analysis/failures/wording';
+import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import { ids } from '../../diagram/ids';
 import type { ApplicationLosses, Losses, LossText } from '../../diagram/views/losses';
 import type { Cluster } from '../../model/cluster';
@@ -28,13 +34,19 @@ function namesOf(applications: readonly Named[], services: readonly Service[], t
   const ofApplications = applications.length > 0 ? [formatApplications(applications, 2), counted] : [];
   if (services.length === 0) return ofApplications;
   const count = formatServiceCount(services, 'VM');
-  return [...ofApplications.map((names) => `${names}, ${count}`), formatServices(services, total), count];
+  return [
+    ...ofApplications.map((names) => `${names}, ${count}`),
+    ...ofApplications,
+    formatServices(services, total),
+    count,
+  ];
 }
 
 function wordingsOfDown(result: SingleFault, total: number): readonly string[] {
   const applications = lostApplications(result);
-  const services = allDown(result);
-  const names = namesOf(applications, services, total);
+  const services = partsThatAreDown(allDown(result), result.lost);
+  const isPartial = applications.length === 0 && services.every((service) => service.isPartial === true);
+  const names = namesOf(applications, services, total).map((text) => (isPartial ? `part of ${text}` : text));
   const count = formatNumber(services.length || applications.length);
   if (!result.untested) return [...names, `${count} down`];
   return [...names.map((text) => `${text}, maybe more`), `${count}+ down`];
@@ -51,7 +63,13 @@ function wordingsOfInterruption({ applications, interrupted }: SingleFault, tota
 
 /** Names alone mean that these stay down. */
 function wordingsOf(result: SingleFault, total: number): readonly string[] {
-  switch (levelOf(result)) {
+  const level = levelOf(result);
+  if (result.dataAtRisk.length > 0) {
+    const down = level === 'staysDown' ? wordingsOfDown(result, total) : [];
+    const withNames = down.map((text) => `${text}; may lose data`);
+    return [...withNames, ...(level === 'staysDown' ? ['outage, data risk'] : ['may lose data']), 'data risk'];
+  }
+  switch (level) {
     case 'staysDown':
       return wordingsOfDown(result, total);
     case 'notTested':
@@ -59,7 +77,6 @@ function wordingsOf(result: SingleFault, total: number): readonly string[] {
     case 'interrupted':
       return wordingsOfInterruption(result, total);
     case 'keepsRunning':
-      if (result.dataAtRisk.length > 0) return ['may lose data', 'data risk'];
       return result.stillDown.length > 0 ? ['no further outage', 'no change'] : ['no outage'];
   }
 }
@@ -71,14 +88,18 @@ function lossText(result: SingleFault, total: number): LossText {
   };
 }
 
-function describeFatalFaults(fatal: readonly Fault[], untested: readonly Fault[]): string {
-  const some = (faults: readonly Fault[]): string => formatSome(faults.map(formatFailed), maxNamedFaults, 'or');
-  if (fatal.length > 0) return `stays down if ${some(fatal)} fails${untested.length > 0 ? '; not all is tested' : ''}`;
-  if (untested.length > 0) return `is not tested against the failure of ${some(untested)}`;
-  return 'survives every single failure that was tried';
+function formatFaults(faults: readonly Fault[]): string {
+  return formatSome(faults.map(formatFailed), maxNamedFaults, 'or');
 }
 
-function lossesOfApplication(name: string, results: readonly SingleFault[]): ApplicationLosses {
+function describeFatalFaults(fatal: readonly Fault[], untested: readonly Fault[], hasSkipped: boolean): string {
+  const caveat = untested.length > 0 || hasSkipped ? '; not all is tested' : '';
+  if (fatal.length > 0) return `stays down if ${formatFaults(fatal)} fails${caveat}`;
+  if (untested.length > 0) return `is not tested against the failure of ${formatFaults(untested)}`;
+  return `survives every single failure that was tried${caveat}`;
+}
+
+function lossesOfApplication(name: string, { results, skipped }: SingleFaults): ApplicationLosses {
   const cases = results.flatMap(({ fault, applicationCases }) => {
     const effect = applicationCases.get(name);
     return effect ? { ...effect, fault } : [];
@@ -89,16 +110,19 @@ function lossesOfApplication(name: string, results: readonly SingleFault[]): App
   const untested = cases
     .filter(({ outage_ms, isTested }) => outage_ms < Infinity && !isTested)
     .map(({ fault }) => fault);
-  return { elements: fatal.map(idOfFault), predicate: describeFatalFaults(fatal, untested) };
+  const losingData = cases.filter(({ mayLoseData }) => mayLoseData).map(({ fault }) => fault);
+  const dataLoss = losingData.length > 0 ? `. It may lose data if ${formatFaults(losingData)} fails` : '';
+  const predicate = describeFatalFaults(fatal, untested, skipped.length > 0) + dataLoss;
+  return { elements: fatal.map(idOfFault), predicate };
 }
 
 /** Returns what the diagrams say about the single faults of a design. */
-export function lossesOfDesign(cluster: Cluster, results: readonly SingleFault[]): Losses {
+export function lossesOfDesign(cluster: Cluster, faults: SingleFaults): Losses {
   const total = servicesOf(cluster).length;
   return {
-    ofElement: new Map(results.map((result) => [idOfFault(result.fault), lossText(result, total)])),
+    ofElement: new Map(faults.results.map((result) => [idOfFault(result.fault), lossText(result, total)])),
     ofApplication: new Map(
-      cluster.applications.all.map(({ name }) => [ids.application(name), lossesOfApplication(name, results)]),
+      cluster.applications.all.map(({ name }) => [ids.application(name), lossesOfApplication(name, faults)]),
     ),
   };
 }

@@ -177,12 +177,15 @@ class DependencyLayout {
       has('alternative') && { text: 'alternative', sign: 'alternative' },
       has('broken') && { text: 'replica, switched by hand', sign: 'broken' },
       has('missing') && { text: 'missing', sign: 'missing' },
-      canvas.cards.some(({ style }) => style === 'tag') && { text: 'further need', sign: swatch('block', 'card-line') },
+      canvas.cards.some(({ style }) => style === 'tag') && {
+        text: 'also needs this',
+        sign: swatch('block', 'card-line'),
+      },
       fatalIds !== undefined && {
         text: 'its failure keeps the application down',
         sign: swatch('pending-tint', 'warning'),
       },
-      canvas.cards.some((card) => 'lossLine' in card) && { text: 'if lost: what stays down' },
+      canvas.cards.some((card) => 'lossLine' in card) && { text: 'if lost: what its failure stops' },
       ...selectionLegend(this.input, selectedElement !== undefined),
     ];
     return legend(

@@ -273,8 +273,8 @@ export class DependencyRows {
   }
 
   #emphasisOf(id: string, failingId: string): Card['emphasis'] {
-    if (this.#needed.has(id)) return 'marked';
-    return this.input.fatalIds?.includes(failingId) ? 'warned' : undefined;
+    if (this.input.fatalIds?.includes(failingId)) return 'warned';
+    return this.#needed.has(id) ? 'marked' : undefined;
   }
 
   /** Returns the width for a loss line if `count` cards are side by side. The names of applications need more. */
