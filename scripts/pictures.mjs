@@ -134,7 +134,7 @@ const windows = {
 
 /** Pictures of the panel alone. @type {typeof windows} */
 const panels = {
-  'docs/images/dependencies': (page) => diagram(page, 'sql-and-file-server', 'dependencies'),
+  'docs/images/dependencies': (page) => diagram(page, 'three-node-lab', 'dependencies'),
   'docs/images/storage': (page) => diagram(page, 'hyper-converged', 'storage'),
   'docs/images/impact': async (page) => {
     const frame = await diagram(page, 'three-node-lab', 'storage');
