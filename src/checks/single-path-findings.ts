@@ -1,5 +1,5 @@
 /** The findings for adapters and switches without an alternative, shared by the rules for heartbeats and for storage. */
-import { blockHeaderOf, type Edit, type Fix } from '../language/declaration';
+import { blockHeaderOf, findingSubject, type Edit, type Fix } from '../language/declaration';
 import { writeName } from '../language/tokens';
 import { adaptersOf } from '../model/cabling';
 import type { Cluster } from '../model/cluster';
@@ -54,6 +54,7 @@ export function wrongCableFindings(
       message: `${adapters.length > 2 ? 'All' : 'Both'} ${purpose} adapters of ${nodes} are on switch ${current.name}: if it fails, ${describeEffect(group.length > 1 ? 'these nodes' : nodes, group.length > 1)}.`,
       detail: others,
       place: blockHeaderOf(adapter),
+      subjects: group.map(({ node }) => findingSubject(node)),
       related: [{ place: blockHeaderOf(current), message: `Switch ${current.name} is declared here.` }],
       fixes: [reconnect(cluster, group)],
     };

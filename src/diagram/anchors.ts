@@ -9,6 +9,7 @@ import {
   isConfiguration,
   isDiskResource,
   isVirtualMachine,
+  type Adapter,
   type Group,
   type VirtualMachine,
 } from '../model/elements';
@@ -139,6 +140,17 @@ export function shapeAt(
   );
 }
 
+/** Returns the adapters that a finding is about. A block in `defaults` declares one for each node, and not all need be meant. */
+export function adaptersOfFinding(cluster: Cluster, { place, subjects }: Finding): readonly Adapter[] {
+  const nodes = subjects?.filter(({ kind }) => kind === 'node').map(({ key }) => key) ?? [];
+  return adaptersOf(cluster).filter(
+    ({ declaration, block, node }) =>
+      declaration === place.declaration &&
+      spanTouches(block.span, place.span.start) &&
+      (nodes.length === 0 || nodes.includes(node)),
+  );
+}
+
 /**
  * Returns a function that finds the element on which a finding is shown: the innermost one at its place or, if the view
  * does not show that, at a related place. It is faster if `findings` lists the findings that it will be called with.
@@ -153,6 +165,8 @@ export function shapesOfFindings(
   const all = anchorsOf(cluster, view, (declaration) => wanted?.has(declaration) ?? true);
   const anchors = groupBy(all, ({ element }) => element.declaration);
   return (finding) => {
+    const [adapter] = view === 'network' ? adaptersOfFinding(cluster, finding) : [];
+    if (adapter) return deviceId(cluster, adapter);
     for (const { declaration, span } of placesOf(finding)) {
       const id = innermost(anchors.get(declaration) ?? [], span.start);
       if (id !== undefined) return id;

@@ -74,9 +74,9 @@ async function problemsOf(
   const diagrams = unfolded.length === 0 ? [folded] : [folded, await draw(source, { view, width, unfolded })];
   // A graph with errors, such as many undeclared names, can be too wide.
   const mayHaveErrors = hasHiddenErrors || source.findings?.some(({ severity }) => severity === 'error');
-  // Racks with their own switches need a column each.
-  const hasCabledRacks = source.cluster.racks.all.length > 0 && source.cluster.switches.all.length > 0;
-  const mayScroll = (view === 'dependencies' && mayHaveErrors) || (view === 'network' && hasCabledRacks);
+  // Nodes on different switches need a column each.
+  const hasManySwitches = source.cluster.switches.all.length > 4;
+  const mayScroll = (view === 'dependencies' && mayHaveErrors) || (view === 'network' && hasManySwitches);
   if (!mayScroll) expect(folded.width).toBe(width);
   return diagrams.flatMap(fitProblems).map((problem) => `${view} at ${width}: ${problem}`);
 }

@@ -30,6 +30,9 @@ const captionsOf = ({ drawing }: Diagram): readonly string[] =>
     .flatMap((marks) => Array.from(toSvgText(marks).matchAll(/>([^<]+)<\/text>/g), ([, text = '']) => text));
 
 const onePath = rightCables.replace('[iSCSI-A, iSCSI-B]', '[iSCSI-A]');
+const onePathOnH2 = `cluster C  network A { role = none }  network B { role = none }  switch SA  switch SB
+defaults { node { memory = 8GB  adapter NIC1 { switch = SA  networks = [A] } } }
+node H1 { adapter NIC2 { switch = SB  networks = [B] } }  node H2  storage Array { kind = iscsi  networks = [A, B] }`;
 const uncabledStorage = `network LAN  network A { role = none }  network B { role = none }
 node H1  node H2 { networks = [LAN, A] }  storage Array { kind = iscsi  networks = [A, B] }`;
 
@@ -61,7 +64,7 @@ describe('the Network view', () => {
   });
 
   it.each([
-    [wrongCable, [], ['switch', 'adapter', 'connected', 'finding', 'where it belongs']],
+    [wrongCable, [], ['switch', 'adapter', 'connected', 'finding', 'not connected, but belongs here']],
     [racks(1, 2), [], ['switch', 'adapter', 'connected', 'uplink']],
     [switchless, [], ['switch or cable', 'adapter', 'connected']],
     [uncabledStorage, [], ['network', 'connected']],
@@ -107,7 +110,11 @@ describe('the Network view', () => {
     [101, { unmerged: true }, 101],
     [600, { search: 'VM600' }, 2],
   ])('has for %i VMs with %j %i shapes', async (machines, options, count) => {
-    const diagram = await diagramOf(clusterWith({ nodes: 4, machines, volumes: 1 }), { view, ...options });
+    const onLan = clusterWith({ nodes: 4, machines, volumes: 1 }).replaceAll(
+      /network LAN \{|memory = 4GB/g,
+      '$& virtual_switches = ["LAN"] ',
+    );
+    const diagram = await diagramOf(onLan, { view, ...options });
     expect(namesOf(diagram, 'virtual_machine')).toHaveLength(count);
   });
 
@@ -149,6 +156,7 @@ describe('the Network view', () => {
     ['a wrong cable', wrongCable, ['adapter:H3/NIC2']],
     ['right cables', rightCables, []],
     ['a finding in the defaults', onePath, ['adapter:H1/NIC3', 'adapter:H2/NIC3', 'adapter:H3/NIC3']],
+    ['a finding for one user of the defaults', onePathOnH2, ['adapter:H2/NIC1']],
   ])('colors the adapters with a finding in a design with %s', async (_, text, expected) => {
     expect(warnedIn(await diagramOf(text, { view }))).toEqual(expected);
   });
@@ -195,6 +203,11 @@ describe('the Network view', () => {
   ])('says which paths a storage has after %j', async (actions, paths) => {
     const diagram = await diagramAfter(rightCables, actions, { view });
     expect(shapeOf(diagram, 'storage:Array').accessibleName).toContain(paths);
+  });
+
+  it('only counts many virtual machines that name no network', async () => {
+    const diagram = await diagramOf(clusterWith({ nodes: 4, machines: 13, volumes: 1 }), { view });
+    expect(namesOf(diagram, 'virtual_machine')).toEqual(['13 VMs']);
   });
 
   it('counts a node that lacks the network of a storage as having no path', async () => {

@@ -86,7 +86,7 @@ describe('a cell of the Storage view', () => {
     [lab, ['0s fail disk CSV1'], ['stays down']],
     [sixteen, [], ['a VM; a number counts several', 'disks that a node owns', 'owner']],
     [sixteen, ['0s fail node HV1'], ['was owner', 'new owner', 'down']],
-    [restricted, [], ['may not own or reach the disk']],
+    [restricted, [], ['not a possible owner']],
   ])('has its signs in the legend, case %#', async (text, actions, words) => {
     expect(textsOf(await diagramAfter(text, actions, { view }), 'marks')).toEqual(expect.arrayContaining(words));
   });
@@ -130,7 +130,7 @@ describe('the rows of the Storage view', () => {
 
   it.each([
     [900, ['CSV1', 'CSV2', 'CSV3', 'Spare', 'Q']],
-    [290, ['CSV3', '3 disks', 'Q']],
+    [290, ['3 disks', 'CSV3', 'Q']],
   ])('keep their order in a run, with a height of %i px: %j', async (height, names) => {
     const { shapes } = await diagramAfter(design, ['0s fail node HV3'], { view, height });
     expect(shapes.filter(({ width }) => width === 500).map(({ name }) => name)).toEqual(names);

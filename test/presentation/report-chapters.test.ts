@@ -180,8 +180,9 @@ describe('the report of a pool', () => {
     expect(sectionOf(pooled, title)).toContain(text);
   });
 
-  it('lists the virtual machines once, apart from the grid', async () => {
-    expect((await htmlOf(pooled)).match(/(?<!scope="row")>Guest7x</g)).toHaveLength(1);
+  it('lists the virtual machines once, apart from the grid and the diagrams', async () => {
+    const withoutDiagrams = (await htmlOf(pooled)).replaceAll(/<svg[^]*?<\/svg>/g, '');
+    expect(withoutDiagrams.match(/(?<!scope="row")>Guest7x</g)).toHaveLength(1);
   });
 
   it('says that a third node changes the default resiliency', () => {

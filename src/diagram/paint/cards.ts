@@ -94,6 +94,7 @@ function boxOf(card: PlacedCard): BoxLook {
   if (state?.tint && isBox && (card.style !== 'outline' || state.glyph === 'failed'))
     return { ...box, fill: box.fill && state.tint, line: state.role };
   if (card.emphasis === 'warned') return { ...box, fill: 'pending-tint', line: 'warning' };
+  if (card.emphasis === 'proposed') return { ...box, line: 'warning' };
   return card.emphasis === 'marked' ? { ...box, line: 'accent' } : box;
 }
 
@@ -275,6 +276,7 @@ export function paintCard(
   const cornerSign = cornerSignOf(card);
   if (cornerSign) parts.push(smallGlyph(cornerSign, width - 1, 1));
   // A badge must not cover the name of a small card.
-  if (findings) parts.push(paintBadge(findings, width + (smallStyles.has(card.style) ? 4 : -3), card.style === 'label'));
+  if (findings)
+    parts.push(paintBadge(findings, width + (smallStyles.has(card.style) ? 4 : -3), card.style === 'label'));
   return parts;
 }

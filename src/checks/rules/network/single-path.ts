@@ -1,6 +1,6 @@
 /** The rule `network/single-path`, explained in docs/rules/network/single-path.md. */
 
-import { blockHeaderOf } from '../../../language/declaration';
+import { findingSubject, blockHeaderOf } from '../../../language/declaration';
 import { adaptersOf, farEnd, hasAdapters } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
 import type { Adapter, ClusterNode, Network } from '../../../model/elements';
@@ -90,6 +90,7 @@ function singleParts(cluster: Cluster): readonly Found[] {
         message: `${adapter.name} is the only adapter for heartbeats from ${nodes}${peers}.`,
         detail: `If it or its cable fails, ${partitioned}. Add a second adapter.`,
         place: blockHeaderOf(adapter),
+        subjects: group.map(({ node }) => findingSubject(node)),
       };
     }),
     ...cluster.switches.all.flatMap((one) => {

@@ -1,6 +1,6 @@
 /** The rule `storage/single-path`, explained in docs/rules/storage/single-path.md. */
 
-import { blockHeaderOf, type Fix } from '../../../language/declaration';
+import { blockHeaderOf, findingSubject, type Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import { Connectivity, switchesCarrying } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
@@ -44,6 +44,7 @@ function singlePaths(cluster: Cluster, storage: Storage): readonly Found[] {
       message: `${group[0].adapter.name} is the only path from ${formatNodes(group.map(({ node }) => node))} to storage ${storage.name}.`,
       detail: 'If it or its cable fails, the node loses the storage. Add a second adapter on another switch.',
       place: blockHeaderOf(group[0].adapter),
+      subjects: group.map(({ node }) => findingSubject(node)),
     })),
     ...cluster.switches.all.flatMap((one) => {
       const onSwitch = others.filter((paths) => commonSwitch(cluster, paths) === one);

@@ -1,15 +1,17 @@
 /** The columns of the Network view: the outside, nodes, storages and servers, each with the lines that it is connected to. */
 
-import { adaptersOf, farEnd } from '../../../model/cabling';
+import { farEnd } from '../../../model/cabling';
 import type { Adapter, ClusterNode, Network, Server, Storage, Switch } from '../../../model/elements';
 import { locationOfNode } from '../../../model/locations';
 import { carries, isConnected, pathNetworksOf } from '../../../model/networks';
 import { reaches } from '../../../model/owners';
+import { isPool } from '../../../model/pools';
 import { miscabledPathsOf } from '../../../model/single-paths';
 import { siteOf } from '../../../model/sites';
 import type { ShownState } from '../../../run/status/states';
 import { groupBy } from '../../../util/arrays';
 import { formatCount } from '../../../util/text';
+import { adaptersOfFinding } from '../../anchors';
 import { deviceId, ids } from '../../ids';
 import { joinDetails } from '../../labels';
 import type { Card } from '../../layout/card';
@@ -52,23 +54,19 @@ class ColumnBuilder {
   readonly #uncabled: readonly Network[];
   /** The switch that a wrongly cabled adapter should be plugged into. */
   readonly #proposed: ReadonlyMap<Adapter, Switch>;
-  /** The blocks of the adapters with an error or a warning. One in `defaults` stands for an adapter of each node. */
-  readonly #warned: ReadonlySet<Adapter['block']>;
+  /** The adapters with an error or a warning. */
+  readonly #warned: ReadonlySet<Adapter>;
 
   constructor(buses: readonly Bus[], input: PreviewInput) {
-    const { cluster, source, previewed, findings } = input;
+    const { cluster, source, previewed } = input;
     this.#input = input;
     this.#buses = new Map(buses.map((bus) => [bus.card.id, bus]));
     this.#links = cablesOf(cluster);
     this.#uncabled = uncabledNetworksOf(cluster);
     // In a run or a preview, every color is about the failure.
     const showsFindings = !source.run && previewed.size === 0;
-    const isWarned = (adapter: Adapter): boolean => {
-      const severity = findings.get(deviceId(cluster, adapter))?.severity;
-      return showsFindings && (severity === 'warning' || severity === 'error');
-    };
-    const warned = adaptersOf(cluster).filter(isWarned);
-    this.#warned = new Set(warned.map(({ block }) => block));
+    const problems = source.findings?.filter(({ severity }) => severity === 'warning' || severity === 'error') ?? [];
+    this.#warned = new Set(showsFindings ? problems.flatMap((finding) => adaptersOfFinding(cluster, finding)) : []);
     const miscabled = showsFindings ? miscabledPathsOf(cluster) : [];
     this.#proposed = new Map(miscabled.map(({ adapter, proposed }) => [adapter, proposed]));
   }
@@ -181,7 +179,7 @@ class ColumnBuilder {
       detail: hasAllNetworks ? undefined : networks.join(', '),
       detailPlace: 'below',
       description: joinDetails(`of ${node.name}`, cable),
-      emphasis: proposed || this.#warned.has(adapter.block) ? 'warned' : undefined,
+      emphasis: proposed || this.#warned.has(adapter) ? 'warned' : undefined,
     };
     if (!proposed) return [{ bus, adapter: card, cable }];
     const rightCable = `belongs on ${proposed.name}`;
@@ -243,7 +241,9 @@ export function columnsOf(buses: readonly Bus[], roles: readonly Role[], input: 
   return [
     builder.outside(),
     ...cluster.nodes.all.map((node) => builder.node(node, downByNode.get(node.name)?.length ?? 0)),
+    // The drives of a pool are inside its nodes.
     ...cabledStorages(cluster)
+      .filter((storage) => !isPool(storage))
       .map((storage) => builder.storage(storage))
       .filter(({ ports }) => ports.length > 0),
     ...cluster.servers.all.flatMap((server) => {

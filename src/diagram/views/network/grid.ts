@@ -139,7 +139,7 @@ export function gridBlock(grid: Grid, input: PreviewInput): LayoutBlock {
   const place: LayoutBlock['place'] = (canvas, left, top) => {
     header.place(canvas, left, top);
     const cards: Box[] = [];
-    const placed: (Box & { readonly column: SizedColumn })[] = [];
+    const placed: (Box & { readonly column: SizedColumn; readonly isProposed: boolean })[] = [];
     let rowTop = top + header.height + rowGap;
     for (const { bus, card, height } of rows) {
       const y = rowTop + Math.floor(height / 2);
@@ -150,7 +150,9 @@ export function gridBlock(grid: Grid, input: PreviewInput): LayoutBlock {
         if (!cell) return [];
         const corner = { x: left + middleOf(column) - Math.floor(cell.width / 2), y: y - Math.floor(cell.height / 2) };
         cell.place(canvas, corner.x, corner.y);
-        return [{ ...corner, width: cell.width, height: cell.height, column }];
+        const ports = column.column.ports.filter((port) => port.bus === bus.card.id);
+        const isProposed = ports.every(({ adapter }) => adapter?.emphasis === 'proposed');
+        return [{ ...corner, width: cell.width, height: cell.height, column, isProposed }];
       });
       drawBus(canvas, bus, { x: cardBox.x + cardWidth, y }, cells);
       cards.push(cardBox);
@@ -161,7 +163,9 @@ export function gridBlock(grid: Grid, input: PreviewInput): LayoutBlock {
       const { id, card } = sized.column;
       const isOff = card.state === 'down' || card.state === 'failed' || input.previewed.has(id);
       const start = { x: left + middleOf(sized), y: top + header.height };
-      drawThrough(canvas, start, cells, 'y', isOff ? 'broken' : 'link');
+      // No cable leads to the place where an adapter only belongs.
+      const last = cells.findLastIndex(({ isProposed }) => !isProposed);
+      drawThrough(canvas, start, cells.slice(0, last + 1), 'y', isOff ? 'broken' : 'link');
     }
     canvas.lines.push(...uplinkLines(uplinks, cards));
   };

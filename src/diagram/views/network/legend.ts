@@ -14,7 +14,7 @@ import type { Port } from './columns';
 import { dot, type Grid } from './grid';
 
 function fixSign(x: number, y: number): Tree {
-  const { tag, attributes } = swatch('card', 'edge')(x, y);
+  const { tag, attributes } = swatch('card', 'warning')(x, y);
   return element(tag, { ...attributes, 'stroke-dasharray': proposedDashes });
 }
 
@@ -49,7 +49,7 @@ export function networkLegend({ buses, groups, uplinks }: Grid, content: LayoutB
     [ports.some(({ adapter, problem }) => !adapter && !problem), { text: 'connected', sign: dot }],
     [uplinks.length > 0, { text: 'uplink', sign: 'link' }],
     [hasAdapter('warned'), { text: 'finding', sign: swatch('pending-tint', 'warning') }],
-    [hasAdapter('proposed'), { text: 'where it belongs', sign: fixSign }],
+    [hasAdapter('proposed'), { text: 'not connected, but belongs here', sign: fixSign }],
     [hasLine('failed'), { text: 'does not work', sign: 'failed', isPlain: true }],
     [hasLine('broken'), { text: 'leads to what is down', sign: 'broken', isPlain: true }],
   ];

@@ -19,6 +19,7 @@ import { isNetworkDown } from './buses';
 
 /** A design with more roles only counts them. */
 const maxNamedRoles = 100;
+const maxNamedWithoutNetwork = 12;
 
 /** Up to this many roles that a run affects are named in any design. */
 const maxAffected = 12;
@@ -143,6 +144,8 @@ export function roleLines(roles: readonly Role[], input: PreviewInput): readonly
   const over = roles.length > maxNamedRoles ? 1 : Infinity;
   return [...input.cluster.networks.all, undefined].flatMap((network) => {
     const own = byNetwork.get(network);
-    return own ? [roleLine(network, own, over, input)] : [];
+    // The names say little without a network, so the panel only shows a few.
+    const limit = network || input.options.isImage === true ? over : Math.min(over, maxNamedWithoutNetwork);
+    return own ? [roleLine(network, own, limit, input)] : [];
   });
 }

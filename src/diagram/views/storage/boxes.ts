@@ -15,7 +15,7 @@ import { textWidth, wrapText } from '../../paint/text';
 import { panelInk as ink, type ColorRole } from '../../paint/theme';
 import { element } from '../../paint/tree';
 import { countDisks, elementCard, type OwnedDisk } from '../elements';
-import { countedInImage, someNames } from '../image-names';
+import { countedInImage, namesBehindCount, someNames } from '../image-names';
 import { isOff, movableRoleCard, roleNoun, stateDetail } from '../roles';
 import { withEffect } from '../selection';
 import {
@@ -321,7 +321,7 @@ export function outlineCard({ id, members, toggle }: MergedEntry<DiskGroup>): Ca
 export function unaffectedCard(
   scope: string,
   { disks, members }: ReturnType<typeof membersOfGroups>,
-  { unfolded }: StorageInput,
+  input: StorageInput,
 ): Card {
   const id = `unaffected:${scope}`;
   const states = new Set(disks.map(({ state }) => state));
@@ -329,10 +329,10 @@ export function unaffectedCard(
   return {
     id,
     members,
-    toggle: { id, unfolded: unfolded.has(id) },
+    toggle: { id, unfolded: input.unfolded.has(id) },
     kind: disks.every(({ kind }) => kind === 'shared_volume') ? 'shared_volume' : 'disk',
     name: nameOrCount(disks),
-    detail: 'not affected',
+    detail: joinDetails('not affected', disks.length > 1 ? namesBehindCount(disks, input) : undefined),
     detailColor: 'accent-text',
     state: worstState([...states]),
     bold: true,

@@ -25,12 +25,12 @@ export interface Restriction extends RestrictionLook {
 
 /** Only a missing path of a possible owner is a fault. */
 const looks = {
-  excluded: { words: 'may not own', legend: 'may not own or reach the disk', color: 'muted' },
-  partlyExcluded: { words: 'not all', legend: 'may not own all these disks', color: 'warning' },
-  replica: { words: 'replica', legend: 'may not own or reach the disk', color: 'muted' },
-  unconnected: { words: 'no path', legend: 'may not own or reach the disk', color: 'muted' },
+  excluded: { words: 'cannot own', legend: 'not a possible owner', color: 'muted' },
+  partlyExcluded: { words: 'not all', legend: 'not a possible owner of all these disks', color: 'warning' },
+  replica: { words: 'via replica', legend: 'no path to this storage', color: 'muted' },
+  unconnected: { words: 'no path', legend: 'no path to this storage', color: 'muted' },
   redirected: { words: 'redirected', legend: 'redirected', color: 'warning' },
-  missingPath: { words: 'no path', legend: 'no path', color: 'failed' },
+  missingPath: { words: 'no path', legend: 'lacks a path', color: 'failed' },
 } as const satisfies Record<string, RestrictionLook>;
 
 /** Whether the roles of a node without a path still reach their Cluster Shared Volumes, through the owners. */

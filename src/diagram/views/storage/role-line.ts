@@ -54,7 +54,7 @@ function headingBlock(text: string, maxWidth: number): LayoutBlock {
   );
 }
 
-/** Returns the names of one node, the first of them joined to the heading so that no line ends with a heading. */
+/** Returns the names of one node. They stay on one line if they fit, and no line ends with a heading. */
 function namesAfter(heading: string, entries: readonly Entry[], row: StorageRow, width: number, matrix: Matrix) {
   const title = headingBlock(heading, width);
   const [first, ...others] = entries.map((entry, index) =>
@@ -62,6 +62,8 @@ function namesAfter(heading: string, entries: readonly Entry[], row: StorageRow,
   );
   if (!first) return [];
   const joined = sideBySide([title, first], nameGap / 2);
+  const whole = sideBySide([joined, ...others], nameGap);
+  if (whole.width <= width) return [whole];
   return joined.width <= width ? [joined, ...others] : [title, first, ...others];
 }
 

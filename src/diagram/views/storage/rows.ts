@@ -197,7 +197,7 @@ export function diskRows(disks: readonly OwnedDisk[], scope: string, matrix: Mat
     maxCards: Math.max(minMergedRows, maxRows / input.cluster.storages.all.length),
     keep: (disk) => ownership.isPinned(disk),
   }).map((entry) => diskRow(entry, matrix));
-  return stack([...rows, fold && cardBlock(fold, input.width - 2 * matrixInset)], rowGap);
+  return stack([fold && cardBlock(fold, input.width - 2 * matrixInset), ...rows], rowGap);
 }
 
 /** Files on local drives, on shares of other servers and on volumes that are not declared. */

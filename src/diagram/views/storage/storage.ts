@@ -5,7 +5,7 @@ import { wholeStoragesOf } from '../../../model/needs/storage';
 import { isPool } from '../../../model/pools';
 import { groupBy } from '../../../util/arrays';
 import { joinDetails } from '../../labels';
-import { cardGrid, frame, space, stack, type LayoutBlock } from '../../layout/blocks';
+import { cardBlock, frame, space, stack, type LayoutBlock } from '../../layout/blocks';
 import { layOutText, type Card } from '../../layout/card';
 import { legend, type LegendItem } from '../../layout/legend';
 import { countDisks, storageCard, type OwnedDisk } from '../elements';
@@ -113,10 +113,9 @@ function storageFrame(
   );
   const inner = width - 2 * matrixInset;
   const drives = storage && isPool(storage) ? poolDrives(storage, columns, inner, input) : undefined;
-  const content = stack(
-    [drives, boxes, stack([rows, cardGrid(replicaCards, inner), witness], rowGap)],
-    boxes ? gap : rowGap,
-  );
+  // Side by side, the replicas would seem to belong to the nodes above them.
+  const replicaRows = replicaCards.map((card) => cardBlock(card, inner));
+  const content = stack([drives, boxes, stack([rows, ...replicaRows, witness], rowGap)], boxes ? gap : rowGap);
   if (hasLines) return frameWithFooter(title, width, content);
   return frame(title, width, stack([content, space(0, groups.length > 0 ? 3 : 0)], 0), { inset: matrixInset });
 }
