@@ -101,13 +101,14 @@ function fittingStart(text: string, width: number, style: TextStyle): string {
 
 /**
  * Breaks a name into lines: after a hyphen or space, unless only a break within a word saves a third line.
- * `reserved`: px of the first line that something else uses.
+ * `reserved`: px of the first line that a sign uses. A third line is then better than a broken word.
  */
 export function wrapName(name: string, width: number, style: TextStyle, reserved = 0): readonly string[] {
   if (textWidth(name, style) <= width - reserved) return [name];
   const start = fittingStart(name, width - reserved, style);
   const wholeWords = /^.*[-_. ]/su.exec(start)?.[0] ?? start;
   const leavesOneLine = (first: string): boolean => textWidth(name.slice(first.length), style) <= width;
-  const first = [wholeWords, start].find(leavesOneLine) ?? wholeWords;
+  const savesLine = reserved === 0 && !leavesOneLine(wholeWords) && leavesOneLine(start);
+  const first = savesLine ? start : wholeWords;
   return first === name ? [name] : [first, ...wrapText(name.slice(first.length), width, style)];
 }

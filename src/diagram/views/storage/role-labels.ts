@@ -40,7 +40,12 @@ export function square(x: number, y: number): Tree {
 const movedSign: Sign = {
   text: 'has moved here',
   color: 'accent-text',
-  sign: (x, y) => stroke(`M${x - 4} ${y}h7m-3-3l3 3-3 3`, 'accent-text', 1.5),
+  // A bare arrow beside the square of another role would seem to belong to that role.
+  sign: (x, y) =>
+    element('g', {}, [
+      element('rect', { x: x - 5, y: y - 5, width: 10, height: 10, rx: 1.5, fill: ink('accent-text') }),
+      stroke(`M${x - 3} ${y}h5.5m-2.5-2.5l2.5 2.5-2.5 2.5`, 'canvas', 1.3),
+    ]),
 };
 
 function glyphSign(look: StateLook, text: string, color: ColorRole): Sign {

@@ -120,9 +120,11 @@ function storageFrame(
   return frame(title, width, stack([content, space(0, groups.length > 0 ? 3 : 0)], 0), { inset: matrixInset });
 }
 
-function squareLegend({ ownership }: StorageInput): LegendItem {
+function squareLegend({ input: { ownership, options, source }, form }: Matrix): LegendItem {
   const noun = roleNoun(ownership.roles) === 'VM' ? 'VM' : 'VM or other role';
-  return { text: `a ${noun}; a number counts several`, sign: square };
+  const hasHiddenNames = !form.namesAllRows && options.isImage !== true && !source.run;
+  const hint = hasHiddenNames ? '. Click for names.' : '';
+  return { text: `a ${noun}; a number counts several${hint}`, sign: square };
 }
 
 /** Builds the Storage view. */
@@ -164,7 +166,7 @@ export function storageView(given: PreviewInput): View {
   const roots = rootsFrame(matrix);
   // Cells with squares cannot be read without their legend, so it comes first.
   const cellSigns = [...matrix.cellSigns.values()];
-  const above = hasSquares ? legend([squareLegend(input), ...cellSigns], width) : undefined;
+  const above = hasSquares ? legend([squareLegend(matrix), ...cellSigns], width) : undefined;
   const colors = selectionLegend(input, input.needed.size > 0).filter(({ text }) => !matrix.stateSigns.has(text));
   const below = legend([...(hasSquares ? [] : cellSigns), ...matrix.stateSigns.values(), ...colors], width);
   return {
