@@ -55,6 +55,7 @@ import { nameCase } from './rules/language/name-case';
 import { notInherited } from './rules/language/not-inherited';
 import { unresolvedReference } from './rules/language/unresolved-reference';
 import { unused } from './rules/language/unused';
+import { unusedFact } from './rules/language/unused-fact';
 import { adaptersDiffer } from './rules/network/adapters-differ';
 import { addressOutsideSubnet } from './rules/network/address-outside-subnet';
 import { addressUnusable } from './rules/network/address-unusable';
@@ -174,6 +175,7 @@ export const allRules: readonly Rule[] = [
   unresolvedReference,
   nameCase,
   unused,
+  unusedFact,
   notInherited,
   malformedValue,
   duplicateValue,

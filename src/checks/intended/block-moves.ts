@@ -6,7 +6,13 @@ import { endOfLine, type Span, spanTouches } from '../../language/span';
 import { writeName, writeString } from '../../language/tokens';
 import type { Attribute, Block } from '../../language/tree';
 import { truthOf } from '../../model/bind/read-value';
-import { certainAttribute, certainBlock, declarationNaming, misplacedResource } from '../../model/bind/suggestions';
+import {
+  certainAttribute,
+  certainBlock,
+  declarationNaming,
+  misplacedResource,
+  suggestRoleSetting,
+} from '../../model/bind/suggestions';
 import { adviceForWord } from '../../model/bind/usual-words';
 import type { Cluster } from '../../model/cluster';
 import { memoize } from '../../util/memoize';
@@ -56,9 +62,9 @@ function roleText({ declaration }: BlockAt, name: string, indentation: string, i
   return [`group ${writeName(name)} {`, ...lines, `${indentation}}`].join(lineBreakOf(declaration));
 }
 
-function intoRole({ block, declaration }: BlockAt, name: string, newText: string): Fix {
+function intoRole({ block, declaration }: BlockAt, name: string, newText: string, preferred = true): Fix {
   const edits = [{ place: { declaration, span: block.span }, newText }];
-  return { title: `Put it into group ${writeName(name)}`, preferred: true, edits };
+  return { title: `Put it into group ${writeName(name)}`, preferred, edits };
 }
 
 /** Puts a resource at the top of a file into a role of the same name. */
@@ -107,6 +113,14 @@ function isUnclusteredOnPurpose({ settings }: Cluster, block: Block): boolean {
   return (hasKeyword || isController === true) && statedAttribute(block, 'virtual_machine', 'host') !== undefined;
 }
 
+/** Checks whether a virtual machine says that it is clustered, or has a setting that only a role can have. */
+function isStatedAsRole(block: Block): boolean {
+  const hasRoleSetting = block.items.some(
+    (item) => item.kind === 'attribute' && suggestRoleSetting(item.name.text) !== undefined,
+  );
+  return statedClustering(block) ?? hasRoleSetting;
+}
+
 /** Returns the text of a virtual machine at the top of a file. `node`: the node in which it was written. */
 function machineAtTop(cluster: Cluster, at: BlockAt, indentation: string, node?: string): string | undefined {
   if (!isUnclusteredOnPurpose(cluster, at.block)) return roleOfMachine(cluster, at, indentation, node);
@@ -122,7 +136,9 @@ export function machineFixes(cluster: Cluster, at: BlockAt, renamings: readonly 
   if (!block.label) return others;
   const role = roleOfMachine(cluster, at, indentationOfBlock(at));
   const isBroken = declaration.problems.some(({ span }) => spanTouches(block.span, span.start));
-  return role === undefined || isBroken ? others : [intoRole(at, block.label.text, role), ...others];
+  return role === undefined || isBroken
+    ? others
+    : [intoRole(at, block.label.text, role, isStatedAsRole(block)), ...others];
 }
 
 function sharesIn(block: Block): readonly Block[] {
@@ -266,7 +282,9 @@ function outOfNode(cluster: Cluster, own: BlockAt, parent: BlockAt, name: string
   const moves = movesIn(parent, (inner) =>
     isMachine(inner.block) ? machineAtTop(cluster, inner, indentationOfBlock(parent), writeName(name)) : undefined,
   );
-  return movedOut(own, parent, 'Move the virtual machines out of the node', moves);
+  const areClear = moves.every(({ block }) => isStatedAsRole(block) || isUnclusteredOnPurpose(cluster, block));
+  const fixes = movedOut(own, parent, 'Move the virtual machines out of the node', moves);
+  return fixes.map((fix) => ({ ...fix, preferred: fix.preferred && areClear }));
 }
 
 /** Moves blocks that can name their parent, as a storage names its site. One that names another is left to the user. */

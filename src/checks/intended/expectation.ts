@@ -52,8 +52,28 @@ export function expectsAvailability({ keywords, names }: LooseLine): boolean {
   return names.slice(1).every(({ kinds }) => kinds.length === 0) && keywords.some((word) => wordsForUp.has(word));
 }
 
+const statesOfQuorum: ReadonlyMap<string, string> = new Map([
+  ['quorum', 'up'],
+  ['no quorum', 'down'],
+  ['quorum lost', 'down'],
+]);
+
+/** Reads `quorum` as `cluster up`, and `no quorum` as `cluster down`. A disk can be called Quorum, too. */
+function withoutQuorum(line: LooseLine): LooseLine {
+  const isKept = (word: string): boolean => word === 'expect' || word === 'always';
+  const said = [...line.keywords.filter((word) => !isKept(word)), ...line.names.map(({ key }) => key)];
+  const state = statesOfQuorum.get(said.join(' '));
+  if (state === undefined) return line;
+  return { ...line, names: [], keywords: [...line.keywords.filter(isKept), 'cluster', state] };
+}
+
+/** Returns an expectation in the words for states that the language has. */
+export function withPlainState(line: LooseLine): LooseLine {
+  return withoutQuorum(withoutNever(line));
+}
+
 /** Reads `never down` as `always up`, except for a node, which can also be paused. */
-export function withoutNever(line: LooseLine): LooseLine {
+function withoutNever(line: LooseLine): LooseLine {
   const { keywords, names } = line;
   const isAboutNode = names.some(({ kinds }) => kinds.includes('node'));
   if (isAboutNode || !keywords.includes('never') || !keywords.some((word) => wordsForDown.has(word))) return line;
@@ -101,6 +121,8 @@ export function intendedExpectations(line: LooseLine, period: string): readonly 
   const [time] = line.times;
   const all = line.keywords.filter((word) => word !== 'expect' && word !== 'always');
   if (more.length > 0) return [];
+  const isAboutAll = !name || (meansAll(name) && (node?.key ?? 'services') === 'services');
+  if (isAboutAll && !time && /^no outage(?: of| for)?$/.test(all.join(' '))) return ['all services serving always'];
   if (!name) {
     const state = all.length === 2 && all[0] === 'cluster' ? clusterStates[all[1] ?? ''] : undefined;
     return state === undefined ? [] : [`cluster ${state}${period}`];

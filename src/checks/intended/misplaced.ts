@@ -136,6 +136,19 @@ const mainResources: ReadonlySet<string> = new Set([
   'generic_script',
 ]);
 
+/** Checks whether a value would also apply to other elements in its new place, as the `growth` of a disk does in the cluster. */
+function widensMeaning({ disks }: Cluster, nesting: Nesting, { at: { block }, name, isNewQuorum }: Target): boolean {
+  if (isNewQuorum || nesting.some((around) => around.block === block)) return false;
+  const keyword = block.keyword.text;
+  if (keyword === 'storage')
+    return disks.all.filter(({ values }) => values.storage?.key === block.label?.text.toLowerCase()).length > 1;
+  if (keyword !== 'cluster') return false;
+  // Windows has these only once for each cluster.
+  const isClusterProperty = blockSchema(keyword)?.attributes[name]?.property !== undefined;
+  const isReleaseOfNode = name === 'version' && nesting[0].block.keyword.text === 'node';
+  return !isClusterProperty && !isReleaseOfNode;
+}
+
 /** A value that is there already is never replaced. If several blocks are equally near, no fix is preferred. */
 function moveFixes(cluster: Cluster, nesting: Nesting, misplaced: Misplaced): readonly Fix[] {
   const [own] = nesting;
@@ -151,7 +164,7 @@ function moveFixes(cluster: Cluster, nesting: Nesting, misplaced: Misplaced): re
     .filter((target) => lacksName(target) || accepts(cluster, own.declaration, target, value));
   return free.slice(0, maxTargets).map((target) => ({
     title: `Move ${target.name} to ${describeTarget(target)}`,
-    preferred: free.length === 1 && !lacksName(target),
+    preferred: free.length === 1 && !lacksName(target) && !widensMeaning(cluster, nesting, target),
     edits: moveEdits(own, misplaced, target),
   }));
 }

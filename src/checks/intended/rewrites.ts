@@ -5,13 +5,8 @@ import { blockSchema } from '../../language/schema/schema';
 import { writeName, writeString } from '../../language/tokens';
 import type { Attribute, Value } from '../../language/tree';
 import { readAddress, readSubnet } from '../../model/addresses';
-import {
-  adviceForAttribute,
-  certainBlock,
-  isModelled,
-  isWordForBlock,
-  specialBlock,
-} from '../../model/bind/suggestions';
+import { truthOf } from '../../model/bind/read-value';
+import { adviceForAttribute, certainBlock, isWordForBlock, specialBlock } from '../../model/bind/suggestions';
 import { adviceForWord, normalizeWord, type Rewrite } from '../../model/bind/usual-words';
 import type { Cluster } from '../../model/cluster';
 import { antiAffinityClassesOf } from '../edits/anti-affinity';
@@ -27,6 +22,7 @@ import {
   type BlockAt,
 } from '../edits/text';
 import { folderNameOf } from '../edits/unused-values';
+import { hasSyntaxErrors } from '../queries/syntax';
 import { insertBeside, replaceBy } from './beside';
 import { blockMoves, statedClustering } from './block-moves';
 import { asComment } from './comment';
@@ -163,11 +159,11 @@ function asPassthroughDisks({ cluster, nesting: [own], attribute }: Unknown): re
   ];
 }
 
-/** A single node, without brackets, is the owner. */
+/** A single node, without brackets, can be the owner. Not preferred, because it can also be the only possible one. */
 function asOwner({ nesting: [{ block, declaration }], attribute: { name, value } }: Unknown): readonly Fix[] {
   if (value?.kind !== 'name' || attributeIn(block, 'owner')) return [];
   const edits = [{ place: { declaration, span: name.span }, newText: 'owner' }];
-  return [{ title: 'Change to owner', preferred: true, edits }];
+  return [{ title: 'Change to owner', preferred: false, edits }];
 }
 
 /** Beside `sockets`, `cores` can be those of one socket or of all, so only `cores_per_socket` is certain. */
@@ -240,17 +236,28 @@ function commentIf({ nesting: [own], attribute }: Unknown, addsNothing: boolean)
   return addsNothing ? asComment(own.declaration, attribute, true) : [];
 }
 
-/** Only the name of a domain adds nothing. A workgroup has no domain controllers. */
-function asDomain(unknown: Unknown): readonly Fix[] {
-  const {
-    nesting: [own],
-    attribute,
-  } = unknown;
-  const text = textsOf(attribute.value).join();
-  if (!isNo(text) && !/^workgroup$/i.test(text)) return commentIf(unknown, true);
-  if (attributeIn(own.block, 'domain_controllers')) return [];
+/** A list of the nodes only adds nothing if it has exactly those that are declared. */
+function asListOfNodes(unknown: Unknown): readonly Fix[] {
+  const { nodes } = unknown.cluster;
+  const listed = new Set(textsOf(unknown.attribute.value).map((name) => nodes.get(name.toLowerCase())));
+  return commentIf(unknown, listed.size > 0 && listed.size === nodes.all.length && !listed.has(undefined));
+}
+
+/** A workgroup has no domain controllers. */
+function asWorkgroup({ nesting: [own], attribute }: Unknown): readonly Fix[] {
+  if (own.block.keyword.text !== 'cluster' || attributeIn(own.block, 'domain_controllers')) return [];
   const statement = 'domain_controllers = []';
   return [{ title: `Write ${statement}`, preferred: false, edits: [replaceBy(own, attribute, [statement])] }];
+}
+
+/** `cluster_only = false` leaves open whether the cluster uses the network at all. */
+function asNetworkRole({ nesting: [own], attribute }: Unknown): readonly Fix[] {
+  const { value } = attribute;
+  const isClusterOnly = value && 'text' in value ? truthOf(value.text) : undefined;
+  if (isClusterOnly === undefined || attributeIn(own.block, 'role')) return [];
+  if (containsComment(own.declaration, attribute.span)) return [];
+  const statement = `role = ${isClusterOnly ? 'cluster' : 'cluster_and_client'}`;
+  return [{ title: `Write ${statement}`, preferred: isClusterOnly, edits: [replaceBy(own, attribute, [statement])] }];
 }
 
 /** Replaces an attribute by a setting of the cluster that names a site. */
@@ -281,7 +288,8 @@ function asPreferredSite(unknown: Unknown): readonly Fix[] {
     const text = textsOf(attributeIn(block, attribute.name.text)?.value).join();
     return isYesOrNo(text) && !isNo(text);
   };
-  if (!isPrimary(own)) return commentIf(unknown, isNo(textsOf(attribute.value).join()));
+  const isNamedInCluster = cluster.settings?.values.preferred_site?.key === own.block.label?.text.toLowerCase();
+  if (!isPrimary(own)) return commentIf(unknown, isNo(textsOf(attribute.value).join()) && !isNamedInCluster);
   return asSiteSetting(
     unknown,
     'preferred_site',
@@ -305,15 +313,7 @@ function asAntiAffinity({ cluster, nesting: [own], attribute }: Unknown): readon
 }
 
 const rewrites: Readonly<Record<Rewrite, (unknown: Unknown) => readonly Fix[]>> = {
-  comment: (unknown) => commentIf(unknown, true),
-  'comment if true': (unknown) => {
-    const texts = textsOf(unknown.attribute.value);
-    return commentIf(unknown, texts.length > 0 && !texts.some(isNo));
-  },
-  'comment if declared': (unknown) => {
-    const names = textsOf(unknown.attribute.value);
-    return commentIf(unknown, names.length > 0 && names.every((name) => unknown.cluster.nodes.get(name.toLowerCase())));
-  },
+  'comment if declared': asListOfNodes,
   'comment by choice': ({ nesting: [own], attribute }) => asComment(own.declaration, attribute, false),
   remove: removed,
   'reconnect time': ({ nesting: [own], attribute }) => asReconnectTime(own, attribute),
@@ -330,9 +330,10 @@ const rewrites: Readonly<Record<Rewrite, (unknown: Unknown) => readonly Fix[]>> 
   cores: asCores,
   drives: ({ cluster, attribute }) => drivesToPool(cluster, attribute),
   'prefix length': asPrefixLength,
+  'cluster only': asNetworkRole,
   'dynamic memory': asKindOfMemory,
   clustered: asClustering,
-  domain: asDomain,
+  domain: asWorkgroup,
   'failback window': ({ nesting: [own], attribute }) =>
     own.block.keyword.text === 'group' ? splitFailbackWindow(own, attribute) : [],
   'keep apart': asAntiAffinity,
@@ -367,19 +368,14 @@ export function otherMeanings(cluster: Cluster, nesting: Nesting, attribute: Att
 export function unknownBlockFixes(cluster: Cluster, nesting: Nesting): readonly Fix[] {
   const [{ block, declaration }, parent] = nesting;
   // A missing brace can be the reason for its place.
-  if (declaration.problems.length > 0) return [];
+  if (hasSyntaxErrors(declaration)) return [];
   const moves = blockMoves(cluster, nesting);
   if (moves) return moves;
   const keyword = block.keyword.text;
   const advice = adviceForWord(keyword, parent?.block.keyword.text);
   if (blockSchema(keyword)) return [];
   if (!advice) return isWordForBlock(keyword) ? [] : asComment(declaration, block, false);
-  if (advice.rewrite !== 'comment' && advice.rewrite !== 'comment if true') return [];
-  // The contents, such as the adapters and networks of a team, can be part of the model.
-  const addsNothing = block.items.every(
-    (item) => item.kind === 'attribute' && (advice.rewrite === 'comment' || !isModelled(item.name.text, keyword)),
-  );
-  return asComment(declaration, block, addsNothing);
+  return advice.rewrite === 'comment by choice' ? asComment(declaration, block, false) : [];
 }
 
 const labelAttributes: Readonly<Partial<Record<string, readonly string[]>>> = {

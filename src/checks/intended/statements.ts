@@ -18,7 +18,7 @@ import {
   type BlockAt,
 } from '../edits/text';
 import { intendedActions, reverseAction } from './action';
-import { expectsAvailability, intendedExpectations, isExpectation, outageLimits, withoutNever } from './expectation';
+import { expectsAvailability, intendedExpectations, isExpectation, outageLimits, withPlainState } from './expectation';
 import { EarlierLines, impliedPeriod, intendedPeriods, type ActionTime, type Position } from './timeline';
 import { readLoosely, waitOf, type LooseLine } from './words';
 
@@ -112,7 +112,7 @@ function readSections(
       section.expectations.push({
         item,
         text,
-        line: line && withoutNever(line),
+        line: line && withPlainState(line),
         since_ms: last_ms,
         waited_ms,
         isTimeKnown,

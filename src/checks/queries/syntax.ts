@@ -4,6 +4,7 @@ import { blockHeaderOf, type Declaration, type Place } from '../../language/decl
 import { blockSchema, topKeywords } from '../../language/schema/schema';
 import type { Span } from '../../language/span';
 import type { Attribute, Block, Value } from '../../language/tree';
+import { isUnusedFact } from '../../model/bind/unused-facts';
 import { nearest } from '../../util/text';
 import { attributeIn } from '../edits/text';
 
@@ -52,21 +53,16 @@ export function isUnreadable(
   name: string,
 ): boolean {
   if (element.values[name] !== undefined) return false;
-  const schema = blockSchema(element.block.keyword.text);
-  const words = Object.keys(schema?.attributes ?? {});
-  return element.block.items.some(
-    (item) =>
-      item.kind === 'attribute' &&
-      (words.includes(item.name.text) ? item.name.text : nearest(item.name.text, words)) === name,
-  );
+  return attributeIn(element.block, name) !== undefined || hasMisspelled(element, name);
 }
 
 /** Checks whether the block has an unknown attribute that is probably a misspelling of `name`. */
 export function hasMisspelled({ block }: Written, name: string): boolean {
   const words = Object.keys(blockSchema(block.keyword.text)?.attributes ?? {});
-  return block.items.some(
-    (item) => item.kind === 'attribute' && !words.includes(item.name.text) && nearest(item.name.text, words) === name,
-  );
+  return block.items.some((item) => {
+    if (item.kind !== 'attribute' || words.includes(item.name.text)) return false;
+    return nearest(item.name.text, words) === name && !isUnusedFact(item, block.keyword.text);
+  });
 }
 
 /** Finds the attribute at an offset, with its block. Undefined outside attributes. */

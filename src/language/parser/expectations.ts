@@ -25,7 +25,21 @@ export function parseExpect(cursor: Cursor): ExpectStatement {
   return { kind: 'expect', span: { start, end: cursor.lastEnd() }, term: line.failed ? undefined : term, time };
 }
 
+/** Says how to write an expectation whose first words would be read as the name of an element. */
+function adviceForLine({ tokens }: ParsedLine): string | undefined {
+  const [first, second, third] = tokens.map(({ kind, text }) => (kind === 'name' ? text.toLowerCase() : ''));
+  const isBareQuorum = first === 'quorum' && (second === undefined || second === 'lost' || timeWords.includes(second));
+  if (isBareQuorum || (first === 'no' && second === 'quorum'))
+    return "Write 'expect cluster running' if the cluster must keep its quorum, or 'expect cluster stopped' if it loses it.";
+  const lacksService = second === 'outage' && third === undefined;
+  if (first === 'no' && (lacksService || second === 'downtime'))
+    return "Write 'expect no outage of NAME' for one service. For all, write 'expect all services serving always' above the first action.";
+  return undefined;
+}
+
 function parseTerm(line: ParsedLine): ExpectTerm | undefined {
+  const advice = adviceForLine(line);
+  if (advice !== undefined) return reportLineProblem(line, advice);
   const next = line.tokens[line.at + 1];
   if (peekInLine(line)?.text === 'outage' && next?.text === 'of') {
     line.at += 2;

@@ -9,6 +9,7 @@ import { readValue } from './read-value';
 import { singleNamespaces, silentReporter, type Reporter, type ReferenceUse } from './report';
 import { suggestAttribute } from './suggestions';
 import { reportUnknownAttribute } from './unknown-attribute';
+import { reportWindowsTime } from './windows-units';
 
 /** The values for missing attributes: the Windows version, and the `defaults` of the file by keyword. */
 export interface Defaults {
@@ -91,7 +92,7 @@ function readOne(
   uses: ReferenceUse[],
 ): void {
   const name = item.name.text;
-  if (!item.value) return;
+  if (!item.value || reportWindowsTime(item, schema, reporter)) return;
   if (schema.keyed === undefined) {
     if (item.key) {
       reporter.report('language/syntax', `${name} does not take a name before '='.`, item.key.span);

@@ -13,6 +13,7 @@ import {
   specialBlock,
   suggestBlock,
 } from './suggestions';
+import { isUnusedFact } from './unused-facts';
 import { adviceForWord } from './usual-words';
 
 /**
@@ -23,7 +24,7 @@ export function checkStructure(block: Block, parent: Block | undefined, reporter
   const keyword = block.keyword.text;
   const schema = blockSchema(keyword);
   if (!schema || !mayContain(parent?.keyword.text, keyword)) {
-    reportUnknownBlock(block, parent, reporter);
+    if (!isUnusedFact(block, parent?.keyword.text)) reportUnknownBlock(block, parent, reporter);
     return;
   }
   checkLabel(block, parent?.keyword.text === 'defaults', reporter);

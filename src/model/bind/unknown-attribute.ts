@@ -20,15 +20,14 @@ import {
   suggestAttribute,
   suggestRoleSetting,
 } from './suggestions';
+import { isUnusedFact } from './unused-facts';
 import { witnessNameAdvice } from './usual-words';
+import { windowsTime } from './windows-units';
 
 interface Advice {
   readonly hint: string;
   readonly fixes?: readonly Fix[];
 }
-
-/** Up to this number, the `cpus` of a node are more likely its sockets than its logical processors. */
-const maxSockets = 8;
 
 /** Returns the size in `MemoryMB = 512`, whose unit is in the name. */
 function sizeWithUnitOfName({ name, value }: Attribute): string | undefined {
@@ -55,8 +54,8 @@ function renamings(
     preferred,
     edits: [...renaming.edits, { place: { declaration: reporter.declaration, span: value.span }, newText }],
   });
-  const size = attribute.type === 'size' ? sizeWithUnitOfName(item) : undefined;
-  if (size !== undefined) return [withValue(size, isCertain)];
+  const withUnit = attribute.type === 'size' ? sizeWithUnitOfName(item) : windowsTime(item, attribute, reporter)?.text;
+  if (withUnit !== undefined) return [withValue(withUnit, isCertain)];
   const trial = createReporter(reporter.declaration);
   readValue(attribute, value, { name: meant, reporter: trial, uses: [] });
   const misfit = trial.findings.find(({ fixes }) => !fixes.some(({ preferred }) => preferred));
@@ -79,13 +78,18 @@ function otherName(item: Attribute, block: Block, schema: BlockSchema, meant: st
     };
   if (meant === 'auto_failback' && value?.kind === 'string' && figuresIn(value.text).length > 1)
     return { hint: ' Write auto_failback = true, and whole hours as failback_window_start and failback_window_end.' };
-  const isFew = value?.kind === 'number' && value.value <= maxSockets;
-  const mayBeSockets = block.keyword.text === 'node' && meant === 'processors' && isFew && /^cpus?$/i.test(name.text);
-  const isCertain = !mayBeSockets && certainAttribute(name.text, schema) === meant;
-  return {
-    hint: ` Did you mean ${meant}?${mayBeSockets ? ' It counts logical processors, not sockets.' : ''}`,
-    fixes: renamings(item, schema, meant, isCertain, reporter),
-  };
+  const mayBeSockets = block.keyword.text === 'node' && meant === 'processors' && /cpu/i.test(name.text);
+  if (mayBeSockets) {
+    const free = ['processors', 'cores'].filter(
+      (word) => !block.items.some((other) => other.kind === 'attribute' && other.name.text === word),
+    );
+    return {
+      hint: ' Write processors for its logical processors, or cores for the cores of all sockets.',
+      fixes: free.flatMap((word) => renamings(item, schema, word, false, reporter)),
+    };
+  }
+  const isCertain = certainAttribute(name.text, schema) === meant;
+  return { hint: ` Did you mean ${meant}?`, fixes: renamings(item, schema, meant, isCertain, reporter) };
 }
 
 /** `vhdx = "…"` stands for the block `vhd "…"`. */
@@ -183,8 +187,9 @@ function switchedWitness({ name, value }: Attribute): Advice | undefined {
   return { hint: isOn ? ` ${witnessNameAdvice}` : ' Leave it out: a cluster only has the witness that it names.' };
 }
 
-/** Reports an attribute that is not in the schema of its block. */
+/** Reports an attribute that is not in the schema of its block, unless it cannot change any answer. */
 export function reportUnknownAttribute(item: Attribute, block: Block, schema: BlockSchema, reporter: Reporter): void {
+  if (isUnusedFact(item, block.keyword.text)) return;
   const name = item.name.text;
   const given = new Set(block.items.flatMap((other) => (other.kind === 'attribute' ? [other.name.text] : [])));
   const byValue = item.value && 'text' in item.value ? attributeByValue(name, item.value.text, schema) : undefined;

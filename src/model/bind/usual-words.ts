@@ -10,10 +10,8 @@ import type { BlockName } from '../../language/schema/schema';
 /** The block that a word is written in. */
 type Parent = BlockName | 'top of the file';
 
-/** How a fix treats the text. `comment` is only for text that adds nothing to the model. */
+/** How a fix treats the text. */
 export type Rewrite =
-  | 'comment'
-  | 'comment if true'
   | 'comment if declared'
   | 'comment by choice'
   | 'remove'
@@ -31,6 +29,7 @@ export type Rewrite =
   | 'cores'
   | 'drives'
   | 'prefix length'
+  | 'cluster only'
   | 'dynamic memory'
   | 'clustered'
   | 'domain'
@@ -44,6 +43,10 @@ export type Rewrite =
 export interface WordAdvice {
   readonly advice: string;
   readonly rewrite?: Rewrite;
+  /** The values, in lower case, with which the word cannot change any answer. It is then no error. */
+  readonly harmless?: RegExp;
+  /** Further attributes that cannot change an answer if the word is that of a block. */
+  readonly contents?: string;
 }
 
 interface Row extends WordAdvice {
@@ -53,6 +56,15 @@ interface Row extends WordAdvice {
 }
 
 const top = 'top of the file';
+
+const anyValue = /^/;
+const yes = /^(?:\$?true|yes|on|enabled|1)$/;
+const no = /^(?:\$?false|no|none|off|disabled|0)$/;
+
+/** An empty value is that of a block, which says yes by being there. */
+function yesOr(words: string): RegExp {
+  return new RegExp(`${yes.source}|^(?:${words})?$`);
+}
 
 /** The blocks in which the name, the addresses and the disks of a role are written. */
 const roleAndServices: readonly Parent[] = [
@@ -70,6 +82,8 @@ export const storageReplicaAdvice = 'Between two storages, write replica STORAGE
 export const witnessNameAdvice =
   'Name the witness in quorum { witness = … }: a disk, or in quotes the path of a file share or the storage account of a cloud witness.';
 
+const pathAdvice = 'Each adapter on a network of the storage is already a path. A storage also takes a path_timeout.';
+
 const addressWords = 'ip ips ipaddress ipaddresses address addresses staticaddress staticip ipv4 vip';
 
 export const writtenOtherwise: readonly Row[] = [
@@ -79,10 +93,11 @@ export const writtenOtherwise: readonly Row[] = [
     rewrite: 'remove',
   },
   {
-    parents: ['cluster'],
+    parents: ['cluster', 'node'],
     words: 'domain domainname',
-    advice: 'The name of the domain is not needed. To say what the cluster depends on, write domain_controllers = […].',
+    advice: 'To say what the cluster depends on, write domain_controllers = […] in the cluster.',
     rewrite: 'domain',
+    harmless: new RegExp(`^(?!${no.source}|workgroup$)`),
   },
   {
     parents: ['cluster'],
@@ -129,7 +144,9 @@ export const writtenOtherwise: readonly Row[] = [
     parents: [top, 'cluster', 'site'],
     words: 'link wan wanlink sitelink intersitelink interconnect',
     advice: 'Sites are linked without a declaration, and latency and bandwidth are not modelled.',
-    rewrite: 'comment',
+    rewrite: 'comment by choice',
+    harmless: anyValue,
+    contents: 'from to between sites connects bandwidth speed *latency *latencyms rtt roundtrip* provider type',
   },
   {
     parents: ['site', 'rack'],
@@ -171,7 +188,8 @@ export const writtenOtherwise: readonly Row[] = [
     parents: [top, 'node', 'adapter', 'network'],
     words: 'team teamed teaming nicteam nicteaming set switchembeddedteaming lbfo lacp bond bonding',
     advice: 'The adapters of a node that list the same network are already a team.',
-    rewrite: 'comment if true',
+    rewrite: 'comment by choice',
+    harmless: yesOr('set|lbfo|lacp|switch.?(?:independent|embedded)'),
   },
   {
     parents: [top, 'node', 'adapter'],
@@ -182,7 +200,8 @@ export const writtenOtherwise: readonly Row[] = [
     parents: ['adapter', 'network'],
     words: 'direct directto directconnect switchless crossover peer',
     advice: 'An adapter without switch has a direct cable to the other node in its network.',
-    rewrite: 'comment if true',
+    rewrite: 'comment by choice',
+    harmless: yesOr(''),
   },
   { parents: ['adapter', 'switch'], words: 'speed linkspeed bandwidth', advice: 'Write speed in its network.' },
   { parents: ['cluster'], words: 'ignorenetwork', advice: 'Write role = none in that network.' },
@@ -196,6 +215,13 @@ export const writtenOtherwise: readonly Row[] = [
     parents: ['node'],
     words: 'drainstatus',
     advice: 'For a drained node, write state = paused.',
+    rewrite: 'comment by choice',
+    harmless: /^(?:notinitiated|0)$/,
+  },
+  {
+    parents: ['node'],
+    words: 'id nodeid',
+    advice: 'Nodes are numbered in the order of their blocks.',
     rewrite: 'comment by choice',
   },
   {
@@ -231,7 +257,7 @@ export const writtenOtherwise: readonly Row[] = [
     rewrite: 'comment by choice',
   },
   {
-    parents: ['virtual_machine', 'workload'],
+    parents: ['group', 'virtual_machine', 'workload'],
     words: 'monitoring vmmonitoring',
     advice: 'If the cluster monitors a service in the guest, write workload NAME { monitored = true }.',
     rewrite: 'comment by choice',
@@ -247,6 +273,7 @@ export const writtenOtherwise: readonly Row[] = [
     words: 'shielded',
     advice: 'A shielded virtual machine has a virtual TPM: write virtual_tpm.',
     rewrite: 'comment by choice',
+    harmless: no,
   },
   {
     parents: ['virtual_machine'],
@@ -259,6 +286,12 @@ export const writtenOtherwise: readonly Row[] = [
     words: 'mask netmask subnetmask addressmask prefix prefixlength ipv4prefixlengths',
     advice: 'Write the length of the prefix in the subnet, as in subnet = "10.0.0.0/24".',
     rewrite: 'prefix length',
+  },
+  {
+    parents: ['network'],
+    words: 'clusteronly',
+    advice: 'Write role = cluster for a network without clients, or else role = cluster_and_client.',
+    rewrite: 'cluster only',
   },
   {
     parents: ['network'],
@@ -288,10 +321,12 @@ export const writtenOtherwise: readonly Row[] = [
   },
   {
     parents: ['storage', 'disk', 'node', 'adapter'],
-    words: 'mpio* multipath* paths',
-    advice: 'Each adapter on a network of the storage is already a path. A storage also takes a path_timeout.',
-    rewrite: 'comment if true',
+    words: 'mpio mpioenabled mpiopolicy multipath multipathing',
+    advice: pathAdvice,
+    rewrite: 'comment by choice',
+    harmless: yesOr('round.?robin|least.?(?:queue.?depth|blocks)|fail.?over.?only|rr|lqd'),
   },
+  { parents: ['storage', 'disk', 'node', 'adapter'], words: 'mpio* multipath* paths', advice: pathAdvice },
   {
     parents: ['storage'],
     words: 'size capacity usablecapacity rawcapacity',
@@ -322,8 +357,9 @@ export const writtenOtherwise: readonly Row[] = [
   {
     parents: ['replica', 'disk'],
     words: 'log logs logdisk logvolume logsize* sourcelog* destinationlog*',
-    advice: 'Log volumes are not declared.',
-    rewrite: 'comment',
+    advice: 'Log volumes are not declared, so their failure is not simulated.',
+    rewrite: 'comment by choice',
+    harmless: /^[\d.]+ ?[mgt]b$/,
   },
   {
     parents: ['replica'],
@@ -352,7 +388,8 @@ export const writtenOtherwise: readonly Row[] = [
     parents: ['cluster', 'node', 'adapter', 'server', 'storage', 'switch', 'virtual_machine', 'guest_cluster'],
     words: `${addressWords} clusterip managementip`,
     advice: 'Only the addresses of roles are needed, as ip_address blocks in their groups.',
-    rewrite: 'comment',
+    rewrite: 'comment by choice',
+    harmless: anyValue,
   },
   {
     parents: ['node'],
@@ -536,108 +573,85 @@ export const writtenOtherwise: readonly Row[] = [
   { parents: ['application'], words: 'protectedby', advice: 'Write it in the roles that it needs.' },
 ];
 
-/** What no check and no simulation depends on. */
-export const notModelled: readonly Pick<Row, 'parents' | 'words'>[] = [
+type Words = Pick<Row, 'parents' | 'words' | 'harmless'>;
+
+/** Facts that cannot change what a real cluster does in any answer, with any value unless `harmless` restricts it. */
+export const unusedFacts: readonly Words[] = [
+  {
+    // The maker of the processors decides whether virtual machines can migrate live.
+    parents: ['node'],
+    words: 'model vendor make manufacturer hardware',
+    harmless: /^(?!.*(?:amd|intel|epyc|xeon))/,
+  },
   {
     words: `id notes note comment comments description tags contact cost price license* licensing warranty assettag
-      serial serialnumber manufacturer firmware encrypt* enableencryption bitlocker monitoring antivirus
-      statusinformation resourcepoolname allowunverifiedpaths`,
+      serial serialnumber manufacturer firmware monitoring antivirus resourcepoolname allowunverifiedpaths`,
   },
-  { parents: [top], words: 'ups pdu firewall router dns' },
   {
     parents: ['cluster', 'guest_cluster'],
-    words: `edition cau clusterawareupdating dns dnsservers ou timezone ntp functionallevel clusterfunctionallevel
-      clusterupgradeversion administrativeaccesspoint managementpointnetworktype ignorenetwork nostorage addevictdelay
-      autoassignnodesite blockcachesize csvcache csvbalancer csvtimetowait clussvc* clusterlog* clustergroupwaitdelay
-      databasereadwritemode defaultnetworkrole detect* dpcwatchdog* drainonshutdown dumppolicy enabledeventlogs
-      enablesharedvolumes groupdependencytimeout hangrecoveryaction ignorepersistentstateonstartup logresourcecontrols
-      messagebufferlength minimumneverpreemptpriority minimumpreemptorpriority netftipsecenabled placementoptions
-      plumballcrosssubnetroutes quorumarbitrationtimemax requestreplytimeout routehistorylength s2dbustypes s2dcache*
-      s2diolatencythreshold s2doptimizations securitylevel* setsmbbandwidthlimit smbbandwidthlimitfactor sharedvolume*
-      shutdowntimeoutinminutes useclientaccessnetworksforsharedvolumes userdmaforstorage rdma* acceleratednetworking*
-      witnessdatabasewritetimeout witnessdynamicweight witnessrestartinterval wprsession*`,
+    words: `edition cau clusterawareupdating dns dnsservers ou timezone ntp managementpointnetworktype nostorage
+      addevictdelay clusterlog* dumppolicy enabledeventlogs logresourcecontrols messagebufferlength netftipsecenabled
+      routehistorylength securitylevel* userdmaforstorage rdma* acceleratednetworking* wprsession*`,
   },
   { parents: ['cluster', 'site'], words: '*latency *latencyms rtt roundtrip*' },
-  { parents: ['tier'], words: 'availability uptime' },
   { parents: ['quorum'], words: 'endpoint region' },
-  {
-    parents: ['site', 'rack'],
-    words: 'location address city country room row units distance latency bandwidth power ups pdu',
-  },
+  { parents: ['site', 'rack'], words: 'location address city country room row units distance latency bandwidth' },
   {
     parents: ['node', 'server', 'switch', 'storage', 'adapter'],
-    words: 'model vendor make hardware bios driver bmc ilo idrac psu psus powersupplies ups pdu',
+    words: 'model vendor make hardware bios driver bmc ilo idrac psu psus powersupplies',
   },
   {
     parents: ['node'],
-    words: `edition build buildnumber fqdn domain tpm sqlversion sqledition sqlinstance dynamicweight numa*
-      virtualmachinemigration* maximumstoragemigrations macaddress*
-      useanynetworkformigration enableenhancedsessionmode fibrechannelww* iqn
-      majorversion minorversion csdversion uniqueid draintarget resourcemeteringsaveinterval`,
+    words: `edition fqdn tpm sqlversion sqledition sqlinstance numanodes virtualmachinemigrationauthenticationtype
+      maximumstoragemigrations macaddress* enableenhancedsessionmode fibrechannelww* iqn uniqueid
+      resourcemeteringsaveinterval`,
   },
   { parents: ['server'], words: 'os operatingsystem version edition cores cpus processors fqdn domain' },
   {
     parents: ['network', 'adapter', 'switch', 'virtual_machine'],
-    words: `vlan* nativevlan trunk mtu jumbo* rdma roce iwarp dcb pfc qos* sriov enableiov vmq rss gateway
-      defaultgateway dns dnsservers dhcp`,
+    words: `vlan* nativevlan trunk mtu jumbo* rdma roce iwarp dcb pfc sriov enableiov vmq rss gateway defaultgateway dns
+      dnsservers dhcp`,
   },
-  { parents: ['network'], words: 'metric autometric latency' },
-  { parents: ['adapter'], words: 'mac macaddress port ports switchport slot wwn wwpn iqn' },
+  { parents: ['network'], words: 'latency' },
+  { parents: ['adapter'], words: 'mac macaddress port switchport wwn wwpn iqn' },
   { parents: ['switch'], words: 'ports' },
-  {
-    parents: ['storage', 'disk'],
-    words: 'raid raidlevel iops latency dedup* compress* snapshots tiering iqn wwn wwpn',
-  },
+  { parents: ['storage', 'disk'], words: 'iops latency iqn wwn wwpn' },
+  // A word such as `mirror` is rather the resiliency of a volume in a pool.
+  { parents: ['storage', 'disk'], words: 'raid raidlevel', harmless: /^(?:raid.?)?\d+$/ },
   {
     parents: ['storage'],
-    words: `controllers chap portal portals target targets hotspares cachestate cachedevicemodel cachepagesizekbytes
-      cachemetadatareservebytes autoconfig poolfriendlyname`,
+    words: `controllers chap portal portals target targets hotspares cachedevicemodel cachepagesizekbytes autoconfig
+      poolfriendlyname`,
   },
   {
     parents: ['disk', 'volume'],
     words: `filesystem* fs format label newfilesystemlabel allocationunit* blocksize clustersize partitionstyle
-      numberofcolumns numberofgroups readcachesize writecachesize storagetier* setintegritystreams uselargefrs`,
+      readcachesize writecachesize setintegritystreams uselargefrs`,
   },
-  { parents: ['disk'], words: 'owner ownernode coordinator' },
   {
     parents: ['replica'],
-    words: `readable* secondaryrole allowconnections seeding* seeded endpoint* backuppriority sessiontimeout
-      enablecompression enableconsistencygroups`,
+    words: `readable* secondaryrole allowconnections seeding* seeded endpoint* backuppriority enablecompression
+      enableconsistencygroups`,
   },
+  // A path says which disk the role needs.
+  { parents: ['availability_group', 'resource'], words: 'database databases', harmless: /^[^:\\]*$/ },
   {
     parents: ['availability_group', 'resource'],
-    words: `database databases instance instancename edition collation port serviceaccount backuppreference
-      automatedbackuppreference failureconditionlevel healthchecktimeout leasetimeout dbfailover dtcsupport
-      requiredsynchronizedsecondaries* clustertype seeding* endpoint* maxmemory* minmemory* maximummemory minimummemory
-      maxservermemory* minservermemory* maxdop`,
+    words: `instance instancename edition collation port serviceaccount backuppreference automatedbackuppreference
+      dtcsupport seeding* endpoint* maxmemory* maximummemory maxservermemory* maxdop`,
   },
-  {
-    parents: ['network_name', 'ip_address'],
-    words: 'port probeport publishptrrecords enablenetbios gateway',
-  },
+  { parents: ['network_name', 'ip_address'], words: 'port probeport publishptrrecords enablenetbios gateway' },
   {
     parents: ['file_share', 'file_server'],
-    words: `continuouslyavailable continuousavailability ca catimeout accessbasedenumeration abe folderenumerationmode
-      cachingmode leasingmode compressdata concurrentuserlimit fullaccess changeaccess readaccess noaccess permissions
-      securitydescriptor scopename quota protocol shadowcopies dfs*`,
+    words: `accessbasedenumeration abe folderenumerationmode cachingmode leasingmode compressdata concurrentuserlimit
+      fullaccess changeaccess readaccess noaccess permissions securitydescriptor scopename quota shadowcopies encrypt*`,
   },
-  {
-    parents: ['group'],
-    words: 'coldstartsetting lockedfrommoving placementoptions updatedomain ignorenetwork iscoregroup',
-  },
-  {
-    parents: resourceKeywords,
-    words:
-      'separatemonitor embeddedfailureaction maintenancemode checkpointkey parameters ignorenetwork iscoreresource',
-  },
+  { parents: resourceKeywords, words: 'separatemonitor checkpointkey' },
   {
     parents: ['virtual_machine'],
-    words: `secureboot* checkpoint* snapshot* automaticcheckpointsenabled smartpagingfilepath iso dvd dvddrive
-      bootdevice bootorder integrationservices configurationversion vmid
-      macspoofing numa* memorybuffer memoryweight relativeweight hwthreadcountpercore nestedvirtualization
-      exposevirtualizationextensions lockondisconnect fqdn domain buffer maximumcountpernuma*
-      maximumamountpernuma* highmemorymappediospace lowmemorymappediospace guestcontrolledcachetypes
-      enablehostresourceprotection compatibilityforolderoperatingsystemsenabled`,
+    words: `secureboot* checkpointtype bootdevice bootorder configurationversion vmid macspoofing relativeweight
+      hwthreadcountpercore lockondisconnect fqdn domain highmemorymappediospace lowmemorymappediospace
+      guestcontrolledcachetypes enablehostresourceprotection compatibilityforolderoperatingsystemsenabled`,
   },
   {
     parents: ['vhd'],
@@ -646,25 +660,106 @@ export const notModelled: readonly Pick<Row, 'parents' | 'words'>[] = [
   },
   {
     parents: ['backup', 'replication'],
-    words: `retention* keep restorepoints recoverypoints recoveryhistory gfs immutab* window backupwindow starttime
-      software product compress* dedup* authentication* certificatethumbprint port replicaserverport vss*
-      autoresynchronize* bypassproxyserver replicatehostkvpitems enablewriteorderpreservationacrossdisks`,
+    words: `retention* keep restorepoints recoverypoints recoveryhistory gfs immutab* starttime software product
+      compress* dedup* encrypt* authentication* certificatethumbprint port replicaserverport vss* bypassproxyserver
+      replicatehostkvpitems enablewriteorderpreservationacrossdisks`,
   },
 ];
 
+/**
+ * Settings that are not simulated, although they can change what a real cluster does. `harmless` has the values that
+ * equal what is simulated. If in doubt, a word belongs here.
+ */
+export const notSimulated: readonly Words[] = [
+  { words: 'encrypt* enableencryption bitlocker statusinformation', harmless: no },
+  { parents: [top], words: 'ups pdu firewall router dns' },
+  { parents: ['site', 'rack', 'node', 'server', 'switch', 'storage', 'adapter'], words: 'power ups pdu' },
+  { parents: ['cluster', 'guest_cluster'], words: 'drainonshutdown enablesharedvolumes', harmless: yes },
+  {
+    parents: ['cluster', 'guest_cluster'],
+    words: `autoassignnodesite blockcachesize csvcache ignorepersistentstateonstartup placementoptions
+      plumballcrosssubnetroutes`,
+    harmless: no,
+  },
+  { parents: ['cluster', 'guest_cluster'], words: 'administrativeaccesspoint', harmless: /^activedirectoryanddns$/ },
+  {
+    parents: ['cluster', 'guest_cluster'],
+    words: `functionallevel clusterfunctionallevel clusterupgradeversion ignorenetwork csvbalancer csvtimetowait
+      clussvc* clustergroupwaitdelay databasereadwritemode defaultnetworkrole detect* dpcwatchdog*
+      groupdependencytimeout hangrecoveryaction minimumneverpreemptpriority minimumpreemptorpriority
+      quorumarbitrationtimemax requestreplytimeout s2dbustypes s2dcache* s2diolatencythreshold s2doptimizations
+      setsmbbandwidthlimit smbbandwidthlimitfactor sharedvolume* shutdowntimeoutinminutes
+      useclientaccessnetworksforsharedvolumes witnessdatabasewritetimeout witnessdynamicweight witnessrestartinterval`,
+  },
+  { parents: ['tier'], words: 'availability uptime' },
+  {
+    parents: ['node'],
+    words: 'numaspanning* virtualmachinemigrationenabled useanynetworkformigration',
+    harmless: yes,
+  },
+  {
+    parents: ['node'],
+    words: `build buildnumber majorversion minorversion csdversion dynamicweight numa* virtualmachinemigration*
+      draintarget`,
+  },
+  { parents: ['network', 'adapter', 'switch', 'virtual_machine'], words: 'qos*', harmless: no },
+  { parents: ['network'], words: 'autometric', harmless: yes },
+  { parents: ['network'], words: 'metric' },
+  { parents: ['adapter'], words: 'ports slot' },
+  { parents: ['storage', 'disk'], words: 'dedup* compress* snapshots tiering', harmless: no },
+  { parents: ['storage'], words: 'cachestate cachemetadatareservebytes' },
+  { parents: ['disk', 'volume'], words: 'numberofcolumns numberofgroups storagetier*' },
+  { parents: ['disk'], words: 'owner ownernode coordinator' },
+  { parents: ['replica'], words: 'sessiontimeout' },
+  { parents: ['availability_group', 'resource'], words: 'requiredsynchronizedsecondaries*', harmless: no },
+  { parents: ['availability_group', 'resource'], words: 'clustertype', harmless: /^wsfc$/ },
+  {
+    parents: ['availability_group', 'resource'],
+    words: 'failureconditionlevel healthchecktimeout leasetimeout dbfailover minmemory* minimummemory minservermemory*',
+  },
+  { parents: ['file_share', 'file_server'], words: 'continuouslyavailable continuousavailability ca', harmless: yes },
+  { parents: ['file_share', 'file_server'], words: 'protocol', harmless: /^smb.?3?$/ },
+  { parents: ['file_share', 'file_server'], words: 'catimeout dfs*' },
+  {
+    parents: ['group'],
+    words: 'coldstartsetting lockedfrommoving placementoptions updatedomain iscoregroup',
+    harmless: no,
+  },
+  { parents: resourceKeywords, words: 'maintenancemode iscoreresource', harmless: no },
+  { parents: resourceKeywords, words: 'embeddedfailureaction parameters' },
+  { parents: ['group', ...resourceKeywords], words: 'ignorenetwork' },
+  {
+    parents: ['virtual_machine'],
+    words: `checkpoint* snapshot* automaticcheckpointsenabled iso dvd dvddrive nestedvirtualization
+      exposevirtualizationextensions`,
+    harmless: no,
+  },
+  { parents: ['virtual_machine'], words: 'integrationservices', harmless: yes },
+  {
+    parents: ['virtual_machine'],
+    words: 'smartpagingfilepath numa* maximumcountpernuma* maximumamountpernuma* memorybuffer buffer memoryweight',
+  },
+  { parents: ['backup', 'replication'], words: 'window backupwindow autoresynchronize*' },
+];
+
+const notSimulatedAdvice =
+  'It is not simulated, but can change what a real cluster does. If you keep it as a comment, no result includes it.';
+
 const rows: readonly Row[] = [
   ...writtenOtherwise,
-  ...notModelled.map((row): Row => ({
+  ...[...unusedFacts.map((row) => ({ harmless: anyValue, ...row })), ...notSimulated].map((row): Row => ({
     ...row,
-    advice: 'It is not modelled: keep it as a comment.',
-    rewrite: 'comment',
+    advice: notSimulatedAdvice,
+    rewrite: 'comment by choice',
   })),
 ];
 
-const patterns = rows.map((row) => ({
-  row,
-  pattern: new RegExp(`^(?:${row.words.replaceAll(/\s+/g, '|').replaceAll('*', '.*')})$`),
-}));
+/** Returns the pattern for a list of words. It matches their normalized form. */
+export function patternOfWords(words: string): RegExp {
+  return new RegExp(`^(?:${words.replaceAll(/\s+/g, '|').replaceAll('*', '.*')})$`);
+}
+
+const patterns = rows.map((row) => ({ row, pattern: patternOfWords(row.words) }));
 
 /** `FailoverThreshold`, `failover-threshold` and `failover_threshold` are the same word. */
 export function normalizeWord(word: string): string {

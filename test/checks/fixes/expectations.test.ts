@@ -1,6 +1,6 @@
 /** No fix makes an expectation pass where the written one would fail. */
 import { expect, it } from 'vitest';
-import { findingsOf, fixText } from '../support';
+import { errorsOf, findingsOf, fixText } from '../support';
 import { accept, design, expectMeant } from './typed-design';
 
 const inScenario = (lines: string): string => design({ more: `scenario S {\n  ${lines.replaceAll('; ', '\n  ')}\n}` });
@@ -31,9 +31,30 @@ it.each([
   ['cluster always running', 'cluster running always'],
   ['cluster never down', 'cluster running always'],
   ['HV1 stays up', 'HV1 up always'],
+  ['quorum always', 'cluster running always'],
+  ['no outage', 'all services serving always'],
+  ['no downtime', 'all services serving always'],
+  ['zero downtime', 'all services serving always'],
   ['HV1 online always', 'HV1 up always'],
 ])('%j becomes %j above the first action', (typed, meant) => {
   expectMeant(inScenario(`${failure}; expect ${typed}`), inScenario(`expect ${meant}; ${failure}`));
+});
+
+it.each([
+  ['quorum', 'cluster running'],
+  ['quorum at 2m', 'cluster running at 2m'],
+  ['no quorum', 'cluster stopped'],
+  ['quorum lost', 'cluster stopped'],
+])('%j becomes %j', (typed, meant) => {
+  expectMeant(inScenario(`${failure}; expect ${typed}`), inScenario(`${failure}; expect ${meant}`));
+});
+
+it.each([
+  ['quorum', "Write 'expect cluster running'"],
+  ['no outage', "'expect all services serving always'"],
+  ['no downtime', "'expect no outage of NAME'"],
+])('%j is told %j', (typed, advice) => {
+  expect(errorsOf(inScenario(`${failure}; expect ${typed}`))).toEqual([expect.stringContaining(advice)]);
 });
 
 it.each([

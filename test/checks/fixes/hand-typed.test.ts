@@ -279,7 +279,7 @@ describe('usual words', () => {
       ['antiaffinity', rule('antiaffinity'), apart],
       ['vhdx =', { role: parts.role.replace('vhd ', 'vhdx = ') }, {}],
       ['cpus that can be sockets', { more: 'node HV3 { cpus = 2 }' }, { more: 'node HV3 { cpus = 2 }' }],
-      ['cpus that cannot', { more: 'node HV3 { cpus = 48 }' }, { more: 'node HV3 { processors = 48 }' }],
+      ['cpus that can be cores', { more: 'node HV3 { cpus = 48 }' }, { more: 'node HV3 { cpus = 48 }' }],
       [
         'a witness with type and path',
         {
@@ -318,7 +318,7 @@ describe('a mistake', () => {
         more: 'site North\nsite South\nserver FS { site = South }',
       },
     ],
-    ['write domain_controllers', { cluster: parts.cluster.replace('quorum', 'domain = "corp"  quorum') }],
+    ['write domain_controllers', { cluster: parts.cluster.replace('quorum', 'domain = workgroup  quorum') }],
     ['unless the group has priority = no_auto_start', { more: alone('autostart = true') }],
     ['clustered if it is inside a group block', { more: alone('clustered = true') }],
     ['Write quorum { witness', { more: `witness { path = ${share} }` }],

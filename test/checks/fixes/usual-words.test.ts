@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { blockSchema } from '../../../src/language/schema/schema';
-import { notModelled, normalizeWord, writtenOtherwise } from '../../../src/model/bind/usual-words';
+import { normalizeWord, notSimulated, unusedFacts, writtenOtherwise } from '../../../src/model/bind/usual-words';
 import { errorsOf, findingsOf, fixText } from '../support';
 import { design, expectMeant, parts, share } from './typed-design';
 
@@ -32,6 +32,7 @@ describe('the fixes give what was meant', () => {
     ['server S1 S2 { }', 'server S1 { }\nserver S2 { }'],
     ['server Backup 1 { }', 'server "Backup 1" { }'],
     ['server A, B, C, D, E, F, G, H', lines(...'ABCDEFGH'.split('').map((name) => `server ${name}`))],
+    ['network N { cluster_only = true }', 'network N { role = cluster }'],
     ['network N { use = none }', 'network N { role = none }'],
     ['network N { cluster_use = none }', 'network N { role = none }'],
     ['network N { subnet = "10.1.0.0"  mask = "255.255.254.0" }', 'network N { subnet = "10.1.0.0/23" }'],
@@ -48,7 +49,7 @@ describe('the fixes give what was meant', () => {
     ['node N { memory = 8GB  sockets = 2  cores_per_socket = 8 }', 'node N { memory = 8GB  /* sockets = 2 */  cores = 16 }'],
     [`${disks}group G { disks = [Data, Log] }`, `${disks}group G { physical_disk Data  physical_disk Log }`],
     ['group G { sofs F }', 'group G { file_server F { scale_out = true } }'],
-    [`${secondStorage}disk D { storage = SAN  replica { log = L  storage = SAN2 } }`, `${secondStorage}disk D { storage = SAN  replica SAN2 { /* log = L */ } }`],
+    [`${secondStorage}disk D { storage = SAN  replica { log_size = 8GB  storage = SAN2 } }`, `${secondStorage}disk D { storage = SAN  replica SAN2 { /* log_size = 8GB */ } }`],
     [
       String.raw`group G { file_server F { scale_out = true  share A { path = "C:\ClusterStorage\Volume1\A" }  share B { path = "C:\ClusterStorage\Volume1\B" } } }`,
       String.raw`group G { file_server F { scale_out = true }  file_share A { path = "C:\ClusterStorage\Volume1\A" }  file_share B { path = "C:\ClusterStorage\Volume1\B" } }`,
@@ -123,6 +124,10 @@ it.each([
   ['group G { availability_group A { replicas = [HV1, HV2] } }', 'Write replica NODE'],
   ['group G { ip = "10.0.0.5"  virtual_machine V { memory = 1GB } }', 'Write ip_address NAME'],
   ['vswitch SET', 'virtual_switches'],
+  ['network N { cluster_only = false }', 'role = cluster_and_client'],
+  ['network N { cluster_only = true  role = none }', 'Write role = cluster'],
+  ['disk D { storage = SAN  growth = 20% }', 'in a cluster block'],
+  ['disk D { storage = SAN  mirrored = true }', 'in a storage block'],
   ['site S { colour = red }', 'Use mtbf, mttr or assumed, or keep it as a comment.'],
   ['nic N', 'Did you mean an adapter inside a node?'],
 ])('%j gets advice, and is left to the user', (typed, advice) => {
@@ -171,8 +176,17 @@ it.each([
   expect(findingsOf(design(changed)).findings.map((finding) => finding.code)).not.toContain(code);
 });
 
+it.each([
+  ['[HV1, HV2]', true],
+  ['[HV1]', false],
+  ['[HV1, HV2, HV3]', false],
+])('nodes = %s in the cluster only becomes a comment if it lists all nodes', (list, isComment) => {
+  const text = design({ cluster: parts.cluster.replace('quorum', `nodes = ${list}  quorum`) });
+  expect(fixText(text).text.includes('/* nodes')).toBe(isComment);
+});
+
 it('has no word with an open ending that would also cover a misspelt attribute', () => {
-  const covered = [...writtenOtherwise, ...notModelled].flatMap(({ parents = [], words }) => {
+  const covered = [...writtenOtherwise, ...unusedFacts, ...notSimulated].flatMap(({ parents = [], words }) => {
     const beginnings = words.match(/\w+(?=\*)/g) ?? [];
     const attributes = parents.flatMap((parent) => Object.keys(blockSchema(parent)?.attributes ?? {}));
     return attributes.filter((name) => beginnings.some((beginning) => normalizeWord(name).startsWith(beginning)));
