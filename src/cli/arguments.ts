@@ -65,9 +65,11 @@ function addCheck(program: Command, onCall: OnCall): void {
     .argument(...pathsArgument)
     .addOption(formatOption(['text', 'json', 'sarif']))
     .option('--max-warnings <count>', 'exit with status 1 if there are more warnings than this', wholeNumber)
-    .action((files: string[], { format, maxWarnings }: Pick<CheckCall, 'format'> & { maxWarnings?: number }) => {
-      onCall({ command: 'check', files: orCurrentFolder(files), format, maxWarnings });
-    });
+    .action(
+      (files: string[], { format, maxWarnings, verbose }: Pick<CheckCall, 'format' | 'maxWarnings' | 'verbose'>) => {
+        onCall({ command: 'check', files: orCurrentFolder(files), format, maxWarnings, verbose });
+      },
+    );
 }
 
 function addExplain(program: Command, onCall: OnCall): void {
@@ -80,6 +82,10 @@ function addExplain(program: Command, onCall: OnCall): void {
     });
 }
 
+interface FixOptions extends Pick<FixCall, 'format' | 'rule' | 'apply' | 'verbose'> {
+  readonly write?: boolean;
+}
+
 function addFix(program: Command, onCall: OnCall): void {
   program
     .command('fix')
@@ -89,14 +95,9 @@ function addFix(program: Command, onCall: OnCall): void {
     .option('--rule <code>', 'fix only findings with this code, for example vm/configuration-missing')
     .option('--apply <title>', 'apply only the fix with this title, such as a "Possible fix" of check')
     .option('--write', 'write the changes to the file')
-    .action(
-      (
-        file: string,
-        { format, rule, apply, write = false }: Pick<FixCall, 'format' | 'apply'> & { rule?: string; write?: boolean },
-      ) => {
-        onCall({ command: 'fix', file, format, rule, apply, write });
-      },
-    );
+    .action((file: string, { format, rule, apply, write = false, verbose }: FixOptions) => {
+      onCall({ command: 'fix', file, format, rule, apply, write, verbose });
+    });
 }
 
 function addFormat(program: Command, onCall: OnCall): void {

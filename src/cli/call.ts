@@ -17,6 +17,8 @@ export interface CheckCall {
   readonly format: 'text' | 'json' | 'sarif';
   /** A check with more warnings than this ends with exit status 1; undefined: no limit. */
   readonly maxWarnings: number | undefined;
+  /** Lists the hints about the way of writing, which are otherwise only counted. */
+  readonly verbose?: boolean | undefined;
 }
 
 export interface FixCall {
@@ -28,6 +30,8 @@ export interface FixCall {
   /** The title of the only fix to apply. */
   readonly apply?: string | undefined;
   readonly write: boolean;
+  /** Lists the fixes for the way of writing, which are otherwise only counted. */
+  readonly verbose?: boolean | undefined;
 }
 
 export interface FormatCall {

@@ -44,7 +44,7 @@ function createProgram(
   let isVerbose = false;
   addCommands(program, (call) => take(call, isVerbose));
   for (const command of program.commands) {
-    command.option('--verbose', 'in a terminal, also print details such as assumptions and events');
+    command.option('--verbose', 'also print details such as assumptions, events and other spellings');
     command.on('option:verbose', () => (isVerbose = true));
   }
   addServers(program, serve);

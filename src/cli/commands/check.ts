@@ -7,7 +7,7 @@ import { isPartialDesign } from '../../checks/run-rules';
 import { withLaterFindings } from '../../checks/suppressions';
 import { knownCodes } from '../../checks/codes';
 import texts from '../../checks/rule-pages.json';
-import { checkReport, diagnosticsOf, type CheckReport } from '../../interchange/diagnostics';
+import { checkReport, diagnosticsOf, type CheckReport, type FileDiagnostics } from '../../interchange/diagnostics';
 import { toSarif, type SarifRule } from '../../interchange/sarif';
 import type { Finding } from '../../language/declaration';
 import { answer, variants, type AnswerMark, type Printout } from '../../presentation/printout';
@@ -19,6 +19,7 @@ import { readDesigns } from '../io/design-folders';
 import { checkSource, importHint, type LoadedDesign } from '../io/read';
 import { version } from '../version';
 import { annotatedDiagnosticLines, countsLine, describePart, diagnosticLines } from './diagnostics';
+import { countWritingHints, isWritingHint } from './writing-hints';
 
 /** Adds the findings that need simulations to those of each file. */
 export function withSimulationFindings(loaded: LoadedDesign): LoadedDesign {
@@ -54,24 +55,42 @@ function markOf({ counts, parts }: CheckReport, isSuccess: boolean): AnswerMark 
   return counts.warning > 0 || parts ? 'amber' : 'green';
 }
 
-function checkText(designs: readonly LoadedDesign[], report: CheckReport, isSuccess: boolean): Printout {
+function withoutWritingHints(file: FileDiagnostics): FileDiagnostics {
+  return { ...file, diagnostics: file.diagnostics.filter((diagnostic) => !isWritingHint(diagnostic)) };
+}
+
+function writingHintsLine({ files }: CheckReport): readonly string[] {
+  const hints = files.flatMap(({ diagnostics }) => diagnostics.filter(isWritingHint));
+  return hints.length === 0 ? [] : [`Not listed: ${countWritingHints(hints)}. Add --verbose to list these hints.`];
+}
+
+function checkText(
+  designs: readonly LoadedDesign[],
+  report: CheckReport,
+  isSuccess: boolean,
+  verbose = false,
+): Printout {
   const mark = markOf(report, isSuccess);
   const total = countsLine(report.counts, report.files.length);
-  const parts = report.parts?.map(describePart) ?? [];
+  const listed = (files: readonly FileDiagnostics[]): readonly FileDiagnostics[] =>
+    verbose ? files : files.map(withoutWritingHints);
+  const notes = [...(verbose ? [] : writingHintsLine(report)), ...(report.parts?.map(describePart) ?? [])];
   const inTerminal = (): Printout => {
     const fixable = sumBy(designs, countFixable);
     return [
       ...designs.flatMap(({ design, files }) =>
-        files.flatMap((file, index) => annotatedDiagnosticLines(file, design.documents[index]?.text() ?? '')),
+        listed(files).flatMap((file, index) => annotatedDiagnosticLines(file, design.documents[index]?.text() ?? '')),
       ),
-      ...parts,
+      ...notes,
       answer(mark, paragraph(total, fixable > 0 && `'hacluster fix' would correct ${fixable}.`)),
     ];
   };
-  return [variants(() => [...report.files.flatMap(diagnosticLines), ...parts, answer(mark, total)], inTerminal)];
+  return [
+    variants(() => [...listed(report.files).flatMap(diagnosticLines), ...notes, answer(mark, total)], inTerminal),
+  ];
 }
 
-export function checkCommand({ files, format, maxWarnings }: CheckCall, stdin: Uint8Array): CommandOutcome {
+export function checkCommand({ files, format, maxWarnings, verbose }: CheckCall, stdin: Uint8Array): CommandOutcome {
   const sources = readDesigns(files, stdin);
   const designs = sources.map((source) => withSimulationFindings(checkSource(source)));
   const parts = partsAlone(designs);
@@ -79,7 +98,7 @@ export function checkCommand({ files, format, maxWarnings }: CheckCall, stdin: U
   const tooMany = maxWarnings !== undefined && report.counts.warning > maxWarnings;
   const isSuccess = report.counts.error === 0 && !tooMany;
   const texts = {
-    text: () => checkText(designs, report, isSuccess),
+    text: () => checkText(designs, report, isSuccess, verbose),
     json: () => formatJson(report),
     sarif: () => formatJson(toSarif(report, version, sarifRules())),
   };

@@ -14,6 +14,7 @@ import { diffOf, type EditedSource, editedSources, editOutcome } from './apply';
 import { notRunOutcome, unknownRuleError } from './common';
 import { describePart } from './diagnostics';
 import { applyChosenFix, placedTitles } from './fix-choice';
+import { countWritingHints, isAboutWriting } from './writing-hints';
 
 /** Areas of findings that the parser reports; all others come from `rules`. */
 const readingAreas = /^(?:language|version)\//;
@@ -27,9 +28,21 @@ function refuseUnknownRule(code: string | undefined): void {
 }
 
 function needsChoice({ severity, fixes }: Finding): boolean {
-  return (
-    (severity === 'error' || severity === 'warning') && fixes.length > 0 && !fixes.some(({ preferred }) => preferred)
-  );
+  const hasChoice = fixes.some(({ snippet }) => !snippet) && !fixes.some(({ preferred }) => preferred);
+  return hasChoice && (severity === 'error' || severity === 'warning');
+}
+
+/** Returns a line for each fix. Unless `verbose`, those for the way of writing share one line in each file. */
+function appliedLines(applied: readonly AppliedFix[], verbose: boolean): readonly string[] {
+  const isCounted = ({ code }: AppliedFix): boolean => !verbose && isAboutWriting(code);
+  return [...groupBy(applied, ({ file }) => file)].flatMap(([file, fixes]) => {
+    const lines = fixes
+      .filter((fix) => !isCounted(fix))
+      .toSorted((first, second) => first.line - second.line)
+      .map(({ line, code, title }) => `${file}:${line}: ${code}: ${title}`);
+    const counted = fixes.filter(isCounted);
+    return counted.length === 0 ? lines : [...lines, `${file}: Rewrite ${countWritingHints(counted)}`];
+  });
 }
 
 /** Lists the applied fixes before the diff, because programs that apply a diff ignore this part. */
@@ -39,7 +52,7 @@ function fixText(
   findings: readonly Finding[],
   titles: readonly string[],
   parts: readonly string[],
-  write: boolean,
+  { write, verbose = false }: FixCall,
 ): Printout {
   const errors = findings.filter(({ severity }) => severity === 'error').length;
   const choices = findings.filter(needsChoice).length;
@@ -61,9 +74,7 @@ function fixText(
       answer(mark, `Nothing to fix automatically in ${formatList(files.map(({ source }) => source.name))}.`),
       ...left,
     ];
-  const done = [...groupBy(applied, ({ file }) => file).values()]
-    .flatMap((inFile) => inFile.toSorted((first, second) => first.line - second.line))
-    .map(({ file, line, code, title }) => `${file}:${line}: ${code}: ${title}`);
+  const done = appliedLines(applied, verbose);
   const diff = diffOf(files);
   const fixes = formatCount(applied.length, 'fix', 'fixes');
   const summary = write
@@ -93,5 +104,5 @@ export function fixCommand(call: FixCall, stdin: Uint8Array): CommandOutcome {
   const fixed = editedSources(gathered.sources, texts);
   const parts = documents.some(hasCluster) ? [] : [source.name];
   const titles = placedTitles({ documents }, findings.filter(needsChoice));
-  return editOutcome(fixed, applied, fixText(fixed, applied, findings, titles, parts, write), call);
+  return editOutcome(fixed, applied, fixText(fixed, applied, findings, titles, parts, call), call);
 }
