@@ -15,7 +15,8 @@ import {
   type DeclaredName,
   type Reference,
 } from '../../checks/queries/names';
-import type { Place } from '../../language/declaration';
+import { blockLabelOf } from '../../checks/queries/syntax';
+import { isSamePlace, type Place } from '../../language/declaration';
 import { expectedStates, subjectKinds } from '../../language/schema/actions';
 import { blockSchema } from '../../language/schema/schema';
 import type { Position } from '../../language/span';
@@ -25,6 +26,7 @@ import type { Design } from '../../model/design';
 import type { VirtualMachine } from '../../model/elements';
 import { configurationName } from '../../model/implied/plan';
 import { labelOfKind } from '../../model/kinds';
+import { machinesOf } from '../../model/owners';
 import { unqualifiedName } from '../../model/share-names';
 import { unique } from '../../util/arrays';
 import { capitalised, withArticle } from '../../util/text';
@@ -155,7 +157,8 @@ function impliedRenames(design: Design, { declared }: ElementUses, name: string)
   const { cluster } = design;
   const machine = cluster.virtualMachines.get(declared.key);
   const configuration = cluster.resources.get(machine?.values.configuration?.key);
-  if (declared.kind !== 'virtual_machine' || machine?.shortForm === undefined || !configuration?.isImplied) return [];
+  if (machine?.shortForm === undefined || !configuration?.isImplied) return [];
+  if (!isSamePlace(blockLabelOf(machine), declared.place)) return [];
   const next = machine.key === name.toLowerCase() ? `${name} Configuration` : configurationName(cluster, { name });
   return usesOf(design, declaredNameOf(cluster, configuration)).references.flatMap(({ ref, attribute }) => {
     const at = locationOfPlace(design, ref.place);
@@ -163,16 +166,9 @@ function impliedRenames(design: Design, { declared }: ElementUses, name: string)
   });
 }
 
-/**
- * Renames the element at a position, with all references to it. Refuses names that would change the meaning of other
- * references.
- */
-export function renameAt(subject: NamedSubject, position: Position, newName: string): Renaming {
-  const { design } = subject;
-  const found = nameAt(subject, syntaxAt(subject.document, position));
-  if (!found) return { refused: 'Select the name of an element to rename it.' };
-  const element = usesOf(design, found.declared);
-  const name = withoutQuotes(newName);
+/** Renames an element with all references to it. Refuses names that would change the meaning of other references. */
+function renameElement(design: Design, declared: DeclaredName, name: string): Renaming {
+  const element = usesOf(design, declared);
   const shares = sharesAfterRename(design.cluster, element, name);
   const renamedShare = findShare(design.cluster, element.declared);
   const own = shares.find(({ share }) => share === renamedShare);
@@ -193,13 +189,37 @@ export function renameAt(subject: NamedSubject, position: Position, newName: str
   return { edits: [...edits, ...impliedRenames(design, element, name)] };
 }
 
-/** Renames in every design that contains the file. If one of them refuses, nothing is renamed. */
-export function renameInAll(subjects: readonly NamedSubject[], position: Position, newName: string): Renaming {
-  const all = subjects.map((subject) => renameAt(subject, position, newName));
+/** If one of the renamings is refused, nothing is renamed. */
+function joinRenamings(all: readonly Renaming[]): Renaming {
   const refused = all.find((one) => 'refused' in one);
   if (refused) return refused;
   const edits = all.flatMap((one) => ('edits' in one ? one.edits : []));
   return { edits: unique(edits, ({ uri, range }) => [uri, range]) };
+}
+
+/** Returns the elements that keep one name: a role and its virtual machine of the same name, or else only the element. */
+function elementsSharingName({ cluster }: Design, declared: DeclaredName): readonly DeclaredName[] {
+  const pairs = cluster.groups.all
+    .filter(({ key }) => key === declared.key)
+    .flatMap((role) => {
+      const machine = machinesOf(role).find(({ key }) => key === role.key);
+      return machine ? [[declaredNameOf(cluster, machine), declaredNameOf(cluster, role)]] : [];
+    });
+  return pairs.find((pair) => pair.some(({ place }) => isSamePlace(place, declared.place))) ?? [declared];
+}
+
+/** Renames the element at a position. A role and its virtual machine keep a name that they share. No path changes. */
+export function renameAt(subject: NamedSubject, position: Position, newName: string): Renaming {
+  const { design } = subject;
+  const found = nameAt(subject, syntaxAt(subject.document, position));
+  if (!found) return { refused: 'Select the name of an element to rename it.' };
+  const elements = elementsSharingName(design, found.declared);
+  return joinRenamings(elements.map((declared) => renameElement(design, declared, withoutQuotes(newName))));
+}
+
+/** Renames in every design that contains the file. */
+export function renameInAll(subjects: readonly NamedSubject[], position: Position, newName: string): Renaming {
+  return joinRenamings(subjects.map((subject) => renameAt(subject, position, newName)));
 }
 
 /** Returns the virtual machine that a block declares, or that is in its role and has the same name. */
@@ -215,8 +235,8 @@ export function renamableFolder(design: Design, at: BlockAt, name: string): stri
 }
 
 /**
- * Gives a block another label. References follow a name and paths a volume, and a virtual machine and its role keep a
- * name that they share. `withFolder`: the folder of a virtual machine is renamed in all paths, too.
+ * Gives a block another label. References follow a name, and paths a volume. `withFolder`: the folder of a virtual
+ * machine is renamed in all paths, too.
  */
 export function renameBlock(design: Design, at: BlockAt, name: string, { withFolder = false } = {}): Renaming {
   const { cluster, documents } = design;
@@ -228,17 +248,13 @@ export function renameBlock(design: Design, at: BlockAt, name: string, { withFol
     const paths = volume ? movePathsOfVolume(cluster, volume, windowsPath(name)) : { edits: [] };
     return 'refused' in paths ? paths : { edits: placedEdits([withLabel(at, name), ...paths.edits], documents) ?? [] };
   }
+  const { block, declaration } = at;
+  const document = documents.find(({ file }) => file === declaration.file);
+  const range = document?.rangeOf({ declaration, span: block.label?.span ?? block.header });
+  if (!document || !range) return { refused: 'This element is no longer declared in the design.' };
+  const renaming = renameAt({ document, design }, range.start, name);
+  if ('refused' in renaming) return renaming;
   const machine = machineOf(design, at);
-  const group = cluster.groups.get(machine?.group);
-  const edits: PlacedEdit[] = [];
-  for (const { block, declaration } of machine && group?.key === machine.key ? [machine, group] : [at]) {
-    const document = documents.find(({ file }) => file === declaration.file);
-    const range = document?.rangeOf({ declaration, span: block.label?.span ?? block.header });
-    if (!document || !range) return { refused: 'This element is no longer declared in the design.' };
-    const renaming = renameAt({ document, design }, range.start, name);
-    if ('refused' in renaming) return renaming;
-    edits.push(...renaming.edits);
-  }
   const folder = withFolder && machine ? renameMachineFolder(cluster, machine, withoutQuotes(name)) : undefined;
-  return { edits: [...edits, ...(placedEdits(folder?.edits ?? [], documents) ?? [])] };
+  return { edits: [...renaming.edits, ...(placedEdits(folder?.edits ?? [], documents) ?? [])] };
 }

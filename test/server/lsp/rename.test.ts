@@ -91,10 +91,28 @@ describe('rename', () => {
       'node A { }\nnode B { }\ngroup G { owner = A }',
     ],
     [
-      'a group, not its machine',
-      'group V¦ { virtual_machine V { } }\nscenario S {\n expect V online\n expect group V online\n}',
+      'a role and its virtual machine of the same name, but no path',
+      'group V¦ { virtual_machine v { vhd "F:\\V\\V.vhd" } }\nscenario S { expect V online; expect group V online; at 0s fail resource "V Configuration" }',
       'W',
-      'group W { virtual_machine V { } }\nscenario S {\n expect V online\n expect group W online\n}',
+      'group W { virtual_machine W { vhd "F:\\V\\V.vhd" } }\nscenario S { expect W online; expect group W online; at 0s fail resource "W Configuration" }',
+    ],
+    [
+      'both from a reference to the virtual machine',
+      'group V { virtual_machine V }\napplication A { needs = V¦ }',
+      'W',
+      'group W { virtual_machine W }\napplication A { needs = W }',
+    ],
+    [
+      'a role, but not a virtual machine of that name in another role',
+      'group V¦ { virtual_machine U }\ngroup G { virtual_machine V }',
+      'W',
+      'group W { virtual_machine U }\ngroup G { virtual_machine V }',
+    ],
+    [
+      'a pasted role and its virtual machine, but nothing of the original',
+      'group V { virtual_machine V }\ngroup V¦ { virtual_machine V }\nscenario S { at 0s fail resource "V Configuration" }',
+      'W',
+      'group V { virtual_machine V }\ngroup W { virtual_machine W }\nscenario S { at 0s fail resource "V Configuration" }',
     ],
   ])('changes %s', (_, source, name, expected) => {
     expect(renamed(subjectOf(source), name)).toBe(expected);
@@ -124,6 +142,12 @@ describe('rename', () => {
       'node N¦ { }\ngroup G { }\nscenario S {\n expect N up\n}',
       'G',
       'G in line 4 would then refer to another element. Write its kind before the name, or use another name.',
+    ],
+    [
+      'a name for a role that its virtual machine cannot have',
+      'group V¦ { virtual_machine V }\ngroup G { virtual_machine W }',
+      'W',
+      'A virtual machine named W already exists in line 2. Use another name.',
     ],
     ['an empty name', 'node A¦ { }', ' ', 'A name cannot be empty.'],
     ['a name over two lines', 'node A¦ { }', 'a\nb', 'A name cannot contain a line break.'],
