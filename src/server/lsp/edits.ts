@@ -18,14 +18,14 @@ export { placedEdits, rangeIn, type PlacedEdit } from '../../checks/edits/placed
 const maxChangedLines = 2000;
 
 /** `oldText` begins at the offset `start` and is replaced by `newText`. */
-interface Replacement {
+export interface Replacement {
   readonly start: number;
   readonly oldText: string;
   readonly newText: string;
 }
 
-function replacements(text: string, changedText: string): readonly Replacement[] {
-  const changes = diffLines(text, changedText, { maxEditLength: maxChangedLines });
+function replacements(text: string, changedText: string, maxLines = maxChangedLines): readonly Replacement[] {
+  const changes = diffLines(text, changedText, { maxEditLength: maxLines });
   if (!changes) return [{ start: 0, oldText: text, newText: changedText }];
   const found: Replacement[] = [];
   let at = 0;
@@ -63,6 +63,25 @@ function trimmed({ start, oldText, newText }: Replacement): Replacement {
     oldText: oldText.slice(before, oldText.length - behind),
     newText: newText.slice(before, newText.length - behind),
   };
+}
+
+/** Splits a replacement that keeps the number of lines into one for each line. */
+function splitIntoLines(replacement: Replacement): readonly Replacement[] {
+  const oldLines = replacement.oldText.split('\n');
+  const newLines = replacement.newText.split('\n');
+  if (oldLines.length !== newLines.length) return [replacement];
+  let nextStart = replacement.start;
+  return oldLines.flatMap((oldText, index) => {
+    const start = nextStart;
+    const newText = newLines[index] ?? '';
+    nextStart += oldText.length + 1;
+    return oldText === newText ? [] : { start, oldText, newText };
+  });
+}
+
+/** Returns what has changed in each line of a text. If more than `maxLines` differ, lines are only paired by their number. */
+export function changesInLines(text: string, changedText: string, maxLines: number): readonly Replacement[] {
+  return replacements(text, changedText, maxLines).flatMap(splitIntoLines).map(trimmed);
 }
 
 /** Returns the smallest edits that change a document to the new text, so that all other text stays untouched. */

@@ -9,11 +9,13 @@ import { carryFinding } from '../../language/carry';
 import type { Finding } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Design } from '../../model/design';
+import { fileKeyOf } from '../../util/file-key';
 import { stackTraceOf, type Log } from '../errors';
 import { restoreFinding, type TransferredFinding } from '../jobs/finding-transfer';
 import type { ProgressListener } from '../jobs/jobs';
 import type { JobRunner } from '../jobs/runner';
 import { lazyAnalysis } from './analyses';
+import { outdatedFindings } from './outdated-findings';
 import type { UserSettings, UserSeverities } from './settings';
 import type { Analysis, Workspace, WorkspaceChange } from './workspace';
 
@@ -33,14 +35,24 @@ interface Simulated {
   readonly shown: WeakMap<Analysis, Analysis>;
 }
 
+function firstFileKeyOf({ documents }: Design): string {
+  return fileKeyOf(documents[0]?.file ?? '');
+}
+
 function countFixes(findings: readonly Finding[]): number {
   return findings.reduce((sum, { fixes }) => sum + fixes.length, 0);
 }
 
-/** Runs the rules that need simulations for all open designs. A change of the meaning cancels the work and starts it again. */
+/**
+ * Runs the rules that need simulations for all open designs. A change of the meaning cancels the work and starts it again.
+ * Until it ends, the earlier findings stay, so that they do not look fixed.
+ */
 class SimulationFindings {
   /** By the original of a design. */
   private readonly found = new WeakMap<Design, Simulated>();
+  /** By the first file of a design: the findings that were shown last. */
+  private readonly latest = new Map<string, Pick<Simulated, 'documents' | 'findings'>>();
+  private readonly withOutdated = new WeakMap<Analysis, Analysis>();
   private readonly completed = new WeakSet<Design>();
   private timer: ReturnType<typeof setTimeout> | undefined;
   private round = 0;
@@ -54,7 +66,8 @@ class SimulationFindings {
     private readonly onFound: (uri: string) => void,
     log: Log,
   ) {
-    workspace.onDidChange(() => {
+    workspace.onDidChange(({ cause }) => {
+      if (cause === 'close') this.forgetClosed();
       if (this.job && !workspace.isCurrent(this.job.design.documents)) this.job.controller.abort();
       clearTimeout(this.timer);
       const round = (this.round += 1);
@@ -68,7 +81,10 @@ class SimulationFindings {
 
   addTo(analysis: Analysis): Analysis {
     const simulated = this.found.get(analysis.original);
-    if (!simulated) return analysis;
+    if (!simulated) return this.addOutdatedTo(analysis);
+    const key = firstFileKeyOf(analysis.design);
+    if (simulated.findings.length > 0) this.latest.set(key, simulated);
+    else this.latest.delete(key);
     const find = (): readonly Finding[] => withLaterFindings(analysis.findings, this.carry(simulated, analysis));
     const shown =
       simulated.shown.get(analysis) ?? lazyAnalysis(`${analysis.id}.simulated${simulated.number}`, analysis, find);
@@ -80,6 +96,30 @@ class SimulationFindings {
     clearTimeout(this.timer);
     this.round += 1;
     this.job?.controller.abort();
+  }
+
+  private addOutdatedTo(analysis: Analysis): Analysis {
+    const { design, original } = analysis;
+    const key = firstFileKeyOf(design);
+    if (this.completed.has(original)) this.latest.delete(key);
+    const latest = this.latest.get(key);
+    if (!latest) return analysis;
+    const known = this.withOutdated.get(analysis);
+    if (known) return known;
+    const findings = outdatedFindings(latest.findings, latest.documents, design.documents);
+    this.latest.set(key, { documents: design.documents, findings });
+    const shown = lazyAnalysis(`${analysis.id}.outdated`, analysis, () =>
+      withLaterFindings(analysis.findings, findings),
+    );
+    this.withOutdated.set(analysis, shown);
+    return shown;
+  }
+
+  private forgetClosed(): void {
+    const { workspace } = this;
+    const files = workspace.all().flatMap((open) => workspace.files(open));
+    const keys = new Set(files.map(({ file }) => fileKeyOf(file)));
+    for (const key of this.latest.keys()) if (!keys.has(key)) this.latest.delete(key);
   }
 
   private carry(simulated: Simulated, { design, original }: Analysis): readonly Finding[] {
@@ -118,21 +158,29 @@ class SimulationFindings {
       const early = steps.find((step) => step !== undefined);
       if (early) this.show(analysis, early);
     };
-    const found = await this.runner.run('findings', { design: analysis.design }, { signal, onProgress });
+    const { design } = analysis;
+    const hasOutdated = (): boolean => this.latest.has(firstFileKeyOf(design));
+    const found = await this.runner.run('findings', { design }, { signal, onProgress }).catch((error: unknown) => {
+      // Nothing else would replace the outdated findings.
+      if (hasOutdated() && !this.found.has(analysis.original)) this.show(analysis, []);
+      throw error;
+    });
     if (found === 'canceled') return;
     this.completed.add(analysis.original);
-    if (found.length > 0) this.show(analysis, found);
+    if (found.length > 0 || hasOutdated()) this.show(analysis, found);
   }
 
   private show({ design, original }: Analysis, found: readonly TransferredFinding[]): void {
     const { workspace } = this;
     const findings = found.flatMap((finding) => restoreFinding(design, finding) ?? []);
-    this.found.set(original, {
+    const simulated: Simulated = {
       number: (this.lastNumber += 1),
       documents: design.documents,
       findings,
       shown: new WeakMap(),
-    });
+    };
+    this.found.set(original, simulated);
+    this.latest.set(firstFileKeyOf(design), simulated);
     for (const open of workspace.all()) {
       if (workspace.analyses(open).some((analysis) => analysis.original === original)) this.onFound(open.uri);
     }

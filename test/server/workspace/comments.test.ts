@@ -121,10 +121,8 @@ describe('an edit of comments or layout', () => {
     const client = await settledClient();
     const { runs } = work;
     client.change(uri, 2, [{ text: `# hacluster-disable ${code}\n${design}` }]);
-    const hasOtherFinding = async (): Promise<boolean> =>
-      (await client.findings(uri)).some((finding) => finding.code === 'design/single-point-of-failure');
-    await vi.waitUntil(hasOtherFinding, patience);
-    expect(await shortageOf(client)).toBeUndefined();
+    await vi.waitUntil(async () => !(await shortageOf(client)), patience);
+    expect((await client.findings(uri)).map((finding) => finding.code)).toContain('design/single-point-of-failure');
     expect(work.runs).toBeGreaterThan(runs);
   });
 });
