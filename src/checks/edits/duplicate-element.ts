@@ -27,6 +27,21 @@ import { keyOf, lowest, type Refusal } from './templates';
 import { removeStatement, type BlockAt } from './text';
 import { folderNameOf, noDriveLetter, UnusedValues } from './unused-values';
 
+/** Returns the names, paths and addresses in a role that no other role may have, in lower case. */
+function uniqueValuesOf({ resources }: Group): ReadonlySet<string> {
+  const machines = resources.filter(isVirtualMachine);
+  const values = [
+    ...resources.map(unqualifiedName),
+    ...machines
+      .flatMap(({ workloads, passthroughDisks }) => [...workloads, ...passthroughDisks])
+      .map(({ name }) => name),
+    ...resources.flatMap(writtenPathsOf).map(({ text }) => text),
+    ...resources.flatMap((resource) => (resource.kind === 'ip_address' ? (resource.values.address ?? []) : [])),
+    ...resources.flatMap((resource) => (resource.kind === 'network_name' ? (resource.values.computer_name ?? []) : [])),
+  ];
+  return new Set(values.map((value) => value.toLowerCase()));
+}
+
 /** Collects the copies of one edit. */
 class Copies {
   readonly edits: Edit[] = [];
@@ -38,6 +53,8 @@ class Copies {
   #names = new Map<string, string>();
   #roots = new Map<Block, string>();
   #files = new Map<string, string>();
+  /** If the copy is in the text already: the role that it was copied from. */
+  #source: { readonly role: Group; readonly values: ReadonlySet<string> } | undefined;
 
   constructor(private readonly design: Design) {
     this.#unused = new UnusedValues(design.cluster);
@@ -65,6 +82,33 @@ class Copies {
     } else if (disk) this.#addDisk(disk, name);
     else this.edits.push(addCopy(design, original, [withLabel(original, name), ...this.#changesOf(original, name)]));
     return name;
+  }
+
+  /** Changes a pasted role where it is. What the user has already changed in it stays. */
+  rename(copy: Group, source: Group): void {
+    const name = this.#unused.name(copy.name);
+    this.#names = new Map([[copy.key, name]]);
+    this.#source = { role: source, values: uniqueValuesOf(source) };
+    const { declaration, block } = copy;
+    const changes = this.#resourceChanges(copy, copy.resources, name).filter(
+      ({ place }) =>
+        place.declaration === declaration && block.span.start <= place.span.start && place.span.end <= block.span.end,
+    );
+    this.edits.push(withLabel(copy, name), ...changes);
+  }
+
+  /** Checks whether the copy has a name, path or address from the original. */
+  #isCopied(value: string): boolean {
+    return this.#source?.values.has(value.toLowerCase()) ?? true;
+  }
+
+  /** A share whose name is also used outside the original and its copy keeps it. */
+  #keepsName(resource: Resource): boolean {
+    const name = unqualifiedName(resource).toLowerCase();
+    if (name === resource.key) return false;
+    return this.design.cluster.resources.all.some(
+      (other) => other.key !== resource.key && unqualifiedName(other).toLowerCase() === name,
+    );
   }
 
   #changesOf(original: BlockAt, name: string): readonly Edit[] {
@@ -153,7 +197,7 @@ class Copies {
     const old = keyOf(original) ?? '';
     const at = key.indexOf(old);
     const wanted = at < 0 ? part : part.slice(0, at) + name + part.slice(at + old.length);
-    const renamed = this.#names.get(key) ?? this.#unused.name(wanted);
+    const renamed = this.#names.get(key) ?? (this.#isCopied(part) ? this.#unused.name(wanted) : part);
     this.#names.set(key, renamed);
     return renamed;
   }
@@ -170,22 +214,26 @@ class Copies {
     // A mount point follows the volume that contains it.
     const depthOf = ({ volumes }: Disk): number => volumes[0]?.path?.text.length ?? 0;
     for (const disk of [...disks].sort((one, other) => depthOf(one) - depthOf(other))) {
-      this.#addDisk(disk, this.#rename(disk.name, original, name));
+      if (this.#isCopied(disk.name)) this.#addDisk(disk, this.#rename(disk.name, original, name));
     }
     const parts = [
-      // A share whose name is already used elsewhere keeps it in the copy, too.
-      ...resources.filter((one) => unqualifiedName(one) === one.name),
+      ...resources.filter((resource) => !this.#keepsName(resource)),
       ...machines.flatMap(({ workloads, passthroughDisks }) => [...workloads, ...passthroughDisks]),
     ];
     const labels = parts.flatMap((part) => {
-      const renamed = this.#rename(part.name, original, name);
+      // While a pasted share has the name of its original, the model has the role in front of both names.
+      const written = part.kind === 'file_share' ? unqualifiedName(part) : part.name;
+      this.#unused.reserveName(written);
+      const renamed = this.#rename(written, original, name);
+      this.#names.set(part.key, renamed);
       return part.block === original.block || 'isImplied' in part ? [] : withLabel(part, renamed);
     });
     const names = nameIndexOf(this.design);
     const uses = bound.find(({ declaration }) => declaration === original.declaration)?.uses ?? [];
     const references = uses.flatMap((use) => {
       const renamed = this.#names.get(use.ref.key);
-      const isPart = renamed !== undefined && resolveReference(names, use)?.place.declaration === original.declaration;
+      const declaration = resolveReference(names, use)?.place.declaration;
+      const isPart = renamed !== undefined && declaration === (this.#source?.role ?? original).declaration;
       const isLabel = labels.some(({ place }) => place.span.start === use.ref.place.span.start);
       return isPart && !isLabel ? { place: use.ref.place, newText: writeTerm(renamed) } : [];
     });
@@ -200,6 +248,7 @@ class Copies {
   #valueChanges(resource: Resource, firstOwner: string, original: BlockAt, name: string): readonly Edit[] {
     const { cluster } = this.design;
     if (resource.kind === 'ip_address' && resource.values.address !== undefined) {
+      if (!this.#isCopied(resource.values.address)) return [];
       const network = networkOfAddress(cluster, resource);
       const address = this.#unused.address(network?.values.subnet ?? `${resource.values.address}/24`);
       if (address !== undefined) return withValues(resource, { address: writeString(address) });
@@ -207,6 +256,7 @@ class Copies {
     }
     if (resource.kind === 'network_name' && resource.values.computer_name !== undefined) {
       const computer = resource.values.computer_name;
+      if (!this.#isCopied(computer)) return [];
       const isNamedAlike = computer.toLowerCase().includes(keyOf(original) ?? '');
       // A guest cluster is a computer itself, so its roles cannot have its name.
       const isRole = original.block.keyword.text === 'group';
@@ -218,14 +268,15 @@ class Copies {
     const ownFiles = machine?.vhds.map(({ path }) => path) ?? [];
     const paths = [...ownFiles, ...writtenPathsOf(resource).filter((path) => !ownFiles.includes(path))];
     const changes = paths.flatMap((path) => {
+      if (!this.#isCopied(path.text)) return [];
       const isShared = machine
         ? machine.vhds.some(({ values }) => values.parent === path)
         : resource.kind === 'generic_script';
       const text = this.#copyOfPath(path.text, isShared ? undefined : owner, this.#rename(owner, original, name));
       return text === undefined ? [] : { place: path.place, newText: writeString(text) };
     });
-    // A device belongs to one virtual machine.
-    return machine ? [...changes, ...withValues(machine, { assigned_devices: undefined })] : changes;
+    // A device belongs to one virtual machine. A fix removes nothing that the user has pasted.
+    return machine && !this.#source ? [...changes, ...withValues(machine, { assigned_devices: undefined })] : changes;
   }
 
   /** `owner` is undefined for a file that copies can share. Returns undefined if the path stays. */
@@ -286,6 +337,13 @@ class Copies {
     if (copy === undefined) this.refusal = noDriveLetter;
     return copy ?? path;
   }
+}
+
+/** Gives a pasted role the names, addresses, disks and files that a copy of `original` would get. */
+export function renameCopy(design: Design, copy: Group, original: Group): readonly Edit[] {
+  const copies = new Copies(design);
+  copies.rename(copy, original);
+  return inLineBreaksOf(design, copies.edits);
 }
 
 /** Copies top-level blocks, or roles of guest clusters. A role takes copies of its disks along. */

@@ -262,7 +262,7 @@ function withMergedFix(some: readonly Finding[], { design, findings }: Analysis)
 }
 
 /**
- * Returns the fixes of all findings that touch the range. If several designs offer the same fix, it is returned once.
+ * Returns the fixes of all findings that touch the range. If several findings or designs offer the same fix, it is returned once.
  * Fixes with placeholders are left out if the client does not support snippets.
  */
 function quickFixes(
@@ -277,7 +277,7 @@ function quickFixes(
       actionsFor(finding, document, analysis, support, versionOf),
     ),
   );
-  return analyses.length > 1 ? unique(actions, ({ title, edit }) => [title, edit]) : actions;
+  return unique(actions, ({ title, edit }) => [title, edit]);
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Reads and checks each version of a design once, reusing what an edit has not changed. */
 
 import type { CheckSlices } from '../../checks/check';
+import { withCopyFixes } from '../../checks/edits/pasted-roles';
 import { createChecker, type Checker } from '../../checks/incremental/checker';
 import { hasSyntaxErrors } from '../../checks/queries/syntax';
 import type { Finding } from '../../language/declaration';
@@ -117,7 +118,7 @@ export function createAnalyses(): Analyses {
     const versions = { design, original: same?.original ?? design, revision: same?.revision ?? lastId };
     if (!hasNewSyntaxError(memory.lastReadable?.design, design)) memory.lastReadable = versions;
     const analysis = lazyAnalysis(String(lastId), versions, () => {
-      const found = check.findings();
+      const found = withCopyFixes(design, check.findings());
       return gathered.findings.length === 0 ? found : [...gathered.findings, ...found];
     });
     memory.last = { gathered, analysis, check };
