@@ -162,6 +162,7 @@ import { settingsConflict } from './rules/vm/settings-conflict';
 import { shutdownRefused } from './rules/vm/shutdown-refused';
 import { vmStorageDependencyMissing } from './rules/vm/storage-dependency-missing';
 import { switchMissing } from './rules/vm/switch-missing';
+import { switchWithoutNetwork } from './rules/vm/switch-without-network';
 import { tooManyProcessors } from './rules/vm/too-many-processors';
 import { tpmGeneration } from './rules/vm/tpm-generation';
 import { tpmLocal } from './rules/vm/tpm-local';
@@ -272,6 +273,7 @@ export const allRules: readonly Rule[] = [
   deviceTied,
   dynamicMacAddress,
   switchMissing,
+  switchWithoutNetwork,
   configurationMissing,
   configurationShared,
   configurationDependencyMissing,

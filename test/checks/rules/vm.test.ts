@@ -21,6 +21,8 @@ const switches = fabric.replaceAll(/node HV-0(.) \{/g, (_, digit: string) =>
   digit === '1' ? 'node HV-01 { virtual_switches = ["LAN", "dmz"] ' : 'node HV-02 { virtual_switches = ["LAN"] ',
 );
 
+const outside = 'network Outside { virtual_switches = ["DMZ"] }\n';
+
 const disconnected = `${fabric.replace('node HV-02 {', 'node HV-02 { networks = [Inside] ')}network Inside { }\nnetwork Outside { virtual_switches = ["DMZ"] }\n`;
 
 /** Two nodes with processors of these generations, and virtual machine VM1 with these statements. */
@@ -168,6 +170,28 @@ virtual_machine C { memory = 500TB }\n`,
     code: 'vm/switch-missing',
     what: 'not if no node has a list',
     text: machineOf(`${good}\n    virtual_switches = ["DMZ"]`),
+  },
+
+  {
+    code: 'vm/switch-without-network',
+    what: 'if a network names its switch',
+    text: `${machineOf(`${good}\n    virtual_switches = ["dmz", «"Lab"»]`)}${outside}`,
+    says: ['No network has virtual switch Lab. The networks have DMZ.'],
+  },
+  {
+    code: 'vm/switch-without-network',
+    what: 'not if no network names a switch',
+    text: machineOf(`${good}\n    virtual_switches = ["Lab"]`),
+  },
+  {
+    code: 'vm/switch-without-network',
+    what: 'not for a switch that no node has, which another rule reports',
+    text: `${machineOf(`${good}\n    virtual_switches = ["Lab"]`).replace(fabric, switches)}${outside}`,
+  },
+  {
+    code: 'vm/switch-without-network',
+    what: 'not if the switch of the network is the misspelled one',
+    text: `${machineOf(`${good}\n    virtual_switches = ["LAN"]`).replace(fabric, switches)}${outside.replace('DMZ', 'LAM')}`,
   },
 
   {

@@ -27,7 +27,10 @@ const subjects = {
     kinds: [],
   },
   storage: { codes: /^storage\/|storage-/, kinds: ['storage', 'disk'] },
-  network: { codes: /^network\/|switch-missing|single-path|mac-address/, kinds: ['network', 'switch', 'adapter'] },
+  network: {
+    codes: /^network\/|switch-missing|switch-without-network|single-path|mac-address/,
+    kinds: ['network', 'switch', 'adapter'],
+  },
 } as const satisfies Record<Exclude<ViewName, 'overview'>, { codes: RegExp; kinds: readonly string[] }>;
 
 /** Returns a finding as the panel shows it, with the preferred fix first; undefined if it has no place in the design. */
