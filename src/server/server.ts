@@ -15,6 +15,7 @@ import { serveAvailability } from './features/availability';
 import { serveBranch } from './features/branch';
 import { serveDiagram, serveStarts } from './features/diagram/diagram';
 import { serveEffects } from './features/effects/effects';
+import { serveFailureHovers } from './features/failure-hovers';
 import { serveHighAvailability } from './features/high-availability';
 import { IdleTime } from './features/idle-time';
 import { serveInlineState } from './features/inline-state';
@@ -99,7 +100,8 @@ export function serve(connection: Connection, platform: ServerPlatform): void {
   const settings = clientSettings(connection, () => client);
   const ofClient = clientFiles(connection, () => options.knowsMethods === true);
   const reader = files?.(ofClient) ?? ofClient;
-  const workspace = withAllFindings(createWorkspace(reader), settings, createRunner(), log);
+  const findingsRunner = createRunner();
+  const workspace = withAllFindings(createWorkspace(reader), settings, findingsRunner, log);
   const disposers = [() => workspace.dispose()];
 
   const describeParams = (params: unknown): string => {
@@ -146,7 +148,8 @@ export function serve(connection: Connection, platform: ServerPlatform): void {
   const verdictOf = serveScenarios(context, reader);
   registerEditing({ ...context, boundary });
   const isSimulated = (uri: string): boolean => simulations.presentationOf(uri) !== undefined;
-  registerLanguageFeatures({ ...context, boundary, verdictOf, isSimulated });
+  const failureHoversOf = serveFailureHovers(context, findingsRunner);
+  registerLanguageFeatures({ ...context, boundary, verdictOf, isSimulated, failureHoversOf });
 
   connection.onInitialize((params) => {
     client = params.capabilities;

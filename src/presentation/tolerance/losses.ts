@@ -81,10 +81,15 @@ function wordingsOf(result: SingleFault, total: number): readonly string[] {
   }
 }
 
+/** Returns `If it fails: SQL stays down`. `total`: the number of services in the design. */
+export function describeLoss(result: SingleFault, total: number): string {
+  return `If it fails: ${describeResult(result, total)}`;
+}
+
 function lossText(result: SingleFault, total: number): LossText {
   return {
     wordings: distinct(wordingsOf(result, total)).map((text) => `if lost: ${text}`),
-    description: `If it fails: ${describeResult(result, total)}`,
+    description: describeLoss(result, total),
   };
 }
 

@@ -31,6 +31,8 @@ const jobs = {
   runRemedies: async (params: RunRemediesParams) => (await import('./remedies')).remediesOfRun(params),
   singleFaults: async ({ design }: OfDesign) =>
     (await import('../../presentation/overview')).simulateSingleFaults(design),
+  failureHovers: async ({ design }: OfDesign) =>
+    (await import('../../presentation/failure-hovers')).failureHoversOf(design.cluster),
   effects: async (params: EffectsParams) => (await import('./effects')).effectsOfEdits(params),
   changedCells: async ({ before, after }: EffectsParams) => {
     const { designOf } = await import('./effects');

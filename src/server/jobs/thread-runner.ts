@@ -25,7 +25,7 @@ export type JobReply<N extends JobName> =
   | { readonly error: string };
 
 /** Jobs that keep results in their thread. Canceling one stops it at its next step, and leaves the thread running. */
-const cachingJobs: ReadonlySet<JobName> = new Set(['effects']);
+const cachingJobs: ReadonlySet<JobName> = new Set(['effects', 'failureHovers']);
 
 /** The thread starts with the first job. Canceling a running job ends the thread; the next job starts a new one. */
 export class ThreadRunner extends JobRunner {

@@ -1,7 +1,7 @@
 /** The hover over names, paths, keywords, attributes and actions. */
 import { MarkupKind, type Hover } from 'vscode-languageserver';
 import { formatExpression } from '../../checks/queries/dependencies';
-import type { DeclaredName } from '../../checks/queries/names';
+import { nameIndexOf, type DeclaredName } from '../../checks/queries/names';
 import { formatBytes } from '../../diagram/labels';
 import { stateViewOf } from '../../diagram/state-view';
 import {
@@ -26,9 +26,11 @@ import { runningMemory } from '../../model/memory';
 import { isPlacedByLoad, groupOfDisk, machinesOf } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
 import { tierOf } from '../../model/tiers';
+import { hoverKeyOf } from '../../presentation/failure-hovers';
 import { describeCopy, describeTier } from '../../presentation/side-bar/recovery';
 import { present } from '../../util/arrays';
 import { countOf, formatList } from '../../util/text';
+import type { FailureHoversOf } from '../features/failure-hovers';
 import { describeFreeMemory, freeMemoryOfNodes, hasKnownPlacement } from './free-memory';
 import {
   adapterFacts,
@@ -37,7 +39,15 @@ import {
   type ChangingFact,
   type ElementFacts,
 } from './infrastructure-facts';
-import { nameAt, pathAt, attributeSchemaOf, syntaxAt, type NamedSubject, type SyntaxPosition } from './lookup';
+import {
+  elementWithName,
+  nameAt,
+  pathAt,
+  attributeSchemaOf,
+  syntaxAt,
+  type NamedSubject,
+  type SyntaxPosition,
+} from './lookup';
 
 /** The hover text for a range. */
 interface HoverText {
@@ -56,15 +66,31 @@ function escape(text: string): string {
   return text.replace(special, String.raw`\$&`);
 }
 
-function ofName(subject: NamedSubject, where: SyntaxPosition): HoverText | undefined {
+/** Returns what is known about the failures of the design. Asking for it can start simulations. */
+type FailuresOfDesign = () => ReturnType<FailureHoversOf>;
+
+/** The kinds of elements that a failure can stop, and those that can fail alone. */
+const kindsWithFailures: ReadonlySet<string> = new Set([
+  ...['application', 'group', 'virtual_machine', 'guest_cluster', 'nlb_cluster'],
+  ...['node', 'disk', 'storage', 'switch', 'server', 'rack', 'site'],
+]);
+
+/** Returns a paragraph for each line about the failures of an element. */
+function failureLines(element: DeclaredName, failures: FailuresOfDesign): readonly string[] {
+  const hovers = kindsWithFailures.has(element.kind) ? failures() : undefined;
+  if (hovers === 'pending') return ['_Failures are being simulated. Point here again to see them._'];
+  return (hovers?.get(hoverKeyOf(element)) ?? []).map(escape);
+}
+
+function ofName(subject: NamedSubject, where: SyntaxPosition, failures: FailuresOfDesign): HoverText | undefined {
   const found = nameAt(subject, where);
   if (!found) return undefined;
   const { declared, span } = found;
   const facts = elementFactsOf(subject.design.cluster, declared).map((fact) => `- ${escape(fact)}`);
-  return {
-    span,
-    markdown: `**${escape(declared.name)}**: ${labelOfKind(declared.kind)}\n\n${facts.join('\n')}`.trim(),
-  };
+  const title = `**${escape(declared.name)}**: ${labelOfKind(declared.kind)}`;
+  const element = elementWithName(nameIndexOf(subject.design), declared);
+  const paragraphs = [title, facts.join('\n'), ...failureLines(element, failures)];
+  return { span, markdown: paragraphs.filter((text) => text !== '').join('\n\n') };
 }
 
 function whereTo(cluster: Cluster, path: string): string {
@@ -145,9 +171,13 @@ function ofItem({ design }: NamedSubject, { blocks, item, offset }: SyntaxPositi
  * Returns the hover for a position: details of the named element, the disk of a path, or the description of a block,
  * attribute or action.
  */
-export function hoverAt(subject: NamedSubject, position: Position): Hover | null {
+export function hoverAt(
+  subject: NamedSubject,
+  position: Position,
+  failures: FailuresOfDesign = () => undefined,
+): Hover | null {
   const where = syntaxAt(subject.document, position);
-  const text = ofName(subject, where) ?? ofPath(subject, where) ?? ofKeyword(where) ?? ofItem(subject, where);
+  const text = ofName(subject, where, failures) ?? ofPath(subject, where) ?? ofKeyword(where) ?? ofItem(subject, where);
   if (!text) return null;
   const range = subject.document.rangeOf({ declaration: where.declaration, span: text.span });
   return { contents: { kind: MarkupKind.Markdown, value: text.markdown }, ...(range && { range }) };

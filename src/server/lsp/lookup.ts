@@ -82,7 +82,7 @@ const diskResources: ReadonlySet<string> = new Set(['physical_disk', 'storage_cl
 /**
  * Returns the element that has the name. For the resource of a declared disk, that is the disk: both share one name.
  */
-function elementWithName(names: NameIndex, declared: DeclaredName): DeclaredName {
+export function elementWithName(names: NameIndex, declared: DeclaredName): DeclaredName {
   return diskResources.has(declared.kind) ? (names.find('disk', declared.key) ?? declared) : declared;
 }
 

@@ -113,7 +113,10 @@ export function registerLanguageFeatures(services: FeatureServices): void {
 }
 
 /** Registers completion, hover and inlay hints. */
-function registerWriting({ connection, boundary, client, options }: FeatureServices, subjectOf: SubjectOf): void {
+function registerWriting(
+  { connection, boundary, client, options, failureHoversOf }: FeatureServices,
+  subjectOf: SubjectOf,
+): void {
   connection.onCompletion(
     boundary.orElse<PositionParams, CompletionList | null>('Completion', null, async ({ textDocument, position }) => {
       const subject = await subjectOf(textDocument.uri);
@@ -124,7 +127,7 @@ function registerWriting({ connection, boundary, client, options }: FeatureServi
   connection.onHover(
     boundary.orElse<PositionParams, Hover | null>('Hover', null, async ({ textDocument, position }) => {
       const subject = await subjectOf(textDocument.uri);
-      return subject ? hoverAt(subject, position) : null;
+      return subject ? hoverAt(subject, position, () => failureHoversOf(textDocument.uri)) : null;
     }),
   );
   connection.languages.inlayHint.on(

@@ -4,6 +4,7 @@ import type { CallHierarchyItem, ClientCapabilities, Connection } from 'vscode-l
 import type { Position, Range } from '../../language/span';
 import type { ServerOptions } from '../../protocol/server';
 import type { ErrorBoundary } from '../errors';
+import type { FailureHoversOf } from '../features/failure-hovers';
 import type { Workspace } from '../workspace/workspace';
 import type { ScenarioResultText } from './code-lens';
 import type { NamedSubject } from './lookup';
@@ -41,6 +42,7 @@ export interface FeatureServices {
   readonly verdictOf: ScenarioResultText;
   /** Whether a simulation of the design that contains a file is running. */
   readonly isSimulated: (uri: string) => boolean;
+  readonly failureHoversOf: FailureHoversOf;
 }
 
 /** Returns the current design of a file after all included files have been read. */

@@ -1,7 +1,7 @@
 /** An edit of comments or layout starts no simulation, and places and edits follow the text. */
 // @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
-import type { TextEdit } from 'vscode-languageserver/node';
+import { HoverRequest, type TextEdit } from 'vscode-languageserver/node';
 import { createDocument } from '../../../src/language/document';
 import { format } from '../../../src/language/format/format';
 import { diagramRequest } from '../../../src/protocol/diagram';
@@ -57,6 +57,11 @@ async function settledClient(): Promise<TestClient> {
   const isSettled = async (): Promise<boolean> =>
     (await screenOf(client)).sideBar.every(({ icon }) => !icon.startsWith('loading'));
   await vi.waitUntil(isSettled, patience);
+  // Otherwise, the runs for the hovers could begin at any time.
+  const atRole = { textDocument: { uri: partUri }, position: { line: 0, character: part.indexOf('VM2') } };
+  const hasHover = async (): Promise<boolean> =>
+    JSON.stringify(await client.connection.sendRequest(HoverRequest.type, atRole)).includes('fails');
+  await vi.waitUntil(hasHover, patience);
   return client;
 }
 
