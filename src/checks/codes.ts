@@ -6,6 +6,7 @@ import { nearest } from '../util/text';
 import { scenarioAt } from './queries/syntax';
 import type { Found } from './rule';
 import { allRules } from './rules';
+import { spellingCode } from './spelling';
 
 /** A code under which findings are reported, with its usual severity. */
 interface FindingCode {
@@ -23,6 +24,7 @@ const languageCodes = [
   { code: 'language/wrong-type', severity: 'error' },
   { code: 'language/out-of-range', severity: 'error' },
   { code: 'language/rule-setting', severity: 'warning' },
+  { code: spellingCode, severity: 'hint' },
   { code: 'language/unused-suppression', severity: 'hint' },
 ] as const satisfies readonly FindingCode[];
 

@@ -3,6 +3,7 @@
 import type { Edit, Finding } from '../language/declaration';
 import type { Document } from '../language/document';
 import { lineStartsOf } from '../language/span';
+import { withStandardSpelling } from '../language/spelling/edits';
 import { createDesignReader } from '../model/design';
 import { haveFixesWorked, isUnreadableText, type Candidate } from './fix-validation';
 import { createChecker } from './incremental/checker';
@@ -147,7 +148,7 @@ export function applyEdits(document: Document, edits: readonly Edit[]): string {
  * Insertions at the same position keep their order. Unchanged declarations stay the same objects.
  */
 export function editedDocument(document: Document, edits: readonly Edit[]): Document {
-  const inOrder = edits
+  const inOrder = withStandardSpelling(edits)
     .flatMap(({ place, newText }) => {
       const range = document.rangeOf(place);
       return range ? [{ start: document.offsetAt(range.start), end: document.offsetAt(range.end), newText }] : [];

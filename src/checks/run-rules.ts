@@ -14,6 +14,7 @@ import type { DeclarationRule, DesignRule, Found, Rule } from './rule';
 import { withIntendedFixes } from './intended/fixes';
 import { checksFor, namedFacts, type ApplicableChecks, type NamedFact } from './rule-index';
 import { allRules } from './rules';
+import { spellingHints } from './spelling';
 import { withoutUnfoundedAdvice } from './unreadable-values';
 
 /** Number of declarations in a slice of a check; takes a few milliseconds. */
@@ -151,7 +152,7 @@ export const designRules: readonly DesignRule[] = allRules.filter((rule) => 'che
 
 /**
  * Lists all findings of a design: first those from reading it, then those of the rules, in the order of the rules and
- * declarations. In a file without a `cluster` block, only rules that need no other file are used.
+ * declarations, then the hints about spelling. In a file without a `cluster` block, only rules that need no other file are used.
  */
 export function listFindings(
   design: Design,
@@ -173,10 +174,11 @@ export function listFindings(
     const isFirst = rule.oncePerPlace === true ? oncePerPlace() : undefined;
     for (const one of found) if (isFirst?.(one.place) ?? true) list.push(one);
   }
-  return withIntendedFixes(
+  const findings = withIntendedFixes(
     design.cluster,
     withoutUnfoundedAdvice(withPathErrorsAsWarnings(design, list, findingsWithCodes)),
   );
+  return [...findings, ...design.documents.flatMap((document) => spellingHints(document))];
 }
 
 /** Runs only the rules with these codes. */

@@ -30,6 +30,16 @@ export interface Problem {
   readonly isMisplacedStatement?: true;
 }
 
+/** A statement that is read, although it does not have the standard spelling. The syntax tree has the standard words. */
+export interface Spelling {
+  /** An attribute, the header of a block, an action or an expectation. */
+  readonly statement: Span;
+  /** The standard words, from left to right. */
+  readonly replacements: readonly Replacement[];
+  /** A list that lacks its brackets. */
+  readonly bareList: Span | undefined;
+}
+
 /**
  * A top-level declaration with all text up to the next one. Files are parsed, converted, checked and cached in these
  * units. A declaration stays the same object until its text changes. The first declaration of a file can consist only
@@ -43,6 +53,8 @@ export interface Declaration {
   readonly blocks: readonly Block[];
   readonly comments: readonly Comment[];
   readonly problems: readonly Problem[];
+  /** From left to right. */
+  readonly spellings: readonly Spelling[];
   /** Offsets at which the lines of `text` begin. The first is 0. */
   readonly lineStarts: readonly number[];
 }

@@ -6,6 +6,8 @@ import { binaryDeclaration, isBinary, withEncodingProblem } from './file-problem
 import { parseDeclaration } from './parser/parse';
 import { topKeywords } from './schema/schema';
 import { endOfLine, startOfLine, type Position, type Range } from './span';
+import { blockVocabulary, spellingKey } from './spelling/vocabulary';
+import { endOf, matchAt } from './tokens';
 import { joinUnindented, mayBePiece } from './unindented';
 
 /** A position in a document: a declaration and the offset in it. Changes to earlier declarations do not affect it. */
@@ -307,10 +309,19 @@ const restOfHeader = /[ \t]+(?!(?:and|or|AND|OR|And|Or)(?![\w-]))(?:"[^\r\n]*"|[
 const header = new RegExp(
   `(?:(?:${[...topKeywords].filter((word) => !alsoNames.includes(word)).join('|')})(?![A-Za-z0-9_-]|[ \\t]*=)` +
     `|(?:${alsoNames.join('|')})(?=${restOfHeader.source}))`,
+  'y',
 );
 
-/** The line break before a header, or the start of a block comment. */
-const headerOrComment = new RegExp(`[\\r\\n](?=${header.source})|/\\*`, 'g');
+/** A word that may be a keyword in another spelling. Older designs may use it as a name, too. */
+const otherHeader = new RegExp(`[A-Za-z][\\w-]*(?=${restOfHeader.source}|[ \\t]*\\{)`, 'y');
+
+function isHeaderAt(text: string, offset: number): boolean {
+  if (endOf(header, text, offset) > offset) return true;
+  return blockVocabulary(undefined).has(spellingKey(matchAt(otherHeader, text, offset)));
+}
+
+/** The line break before a word, or the start of a block comment. */
+const headerOrComment = /[\r\n](?=[A-Za-z])|\/\*/g;
 
 /** Strings and line comments, in which `/*` means nothing, the start of a block comment, and the end of a line. */
 const inLine = /"[^"\r\n]*"?|(?:#|\/\/)[^\r\n]*|\/\*|[\r\n]|$/g;
@@ -325,7 +336,7 @@ export function splitDeclarations(text: string): DeclarationSplit {
   for (headerOrComment.lastIndex = 0; headerOrComment.test(text);) {
     const end = headerOrComment.lastIndex;
     if (text[end - 1] !== '*') {
-      starts.push(end);
+      if (isHeaderAt(text, end)) starts.push(end);
       continue;
     }
     const line = readLine(text, startOfLine(text, end));

@@ -37,7 +37,7 @@ export function binaryDeclaration(file: string, text: string): Declaration {
     span: { start: 0, end: 0 },
     fix: undefined,
   };
-  return { file, text, blocks: [], comments: [], problems: [problem], lineStarts: lineStartsOf(text) };
+  return { file, text, blocks: [], comments: [], problems: [problem], spellings: [], lineStarts: lineStartsOf(text) };
 }
 
 const notAscii = /[^\0-\u007F]/;

@@ -5,6 +5,7 @@
 import type { Place } from '../language/declaration';
 import { isDriveAction } from '../language/schema/actions';
 import { writeDuration } from '../language/schema/units';
+import { standardText } from '../language/spelling/edits';
 import type { ActionPhrase, AtStatement, ExpectStatement, ExpectTerm, SubjectPhrase } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { durationOf } from '../model/duration';
@@ -67,7 +68,7 @@ function actionOf(scenario: Scenario, statement: AtStatement, time_ms: number): 
   const { action } = statement;
   if (!action) return undefined;
   const { declaration } = scenario;
-  const text = declaration.text.slice(action.span.start, action.span.end);
+  const text = standardText(declaration, action.span);
   return { time_ms, phrase: action, text, place: { declaration, span: statement.span } };
 }
 
@@ -75,7 +76,7 @@ const keyword = /^expect\s+/;
 
 function expectationOf(scenario: Scenario, statement: ExpectStatement, since_ms: number): TimedExpectation {
   const { declaration } = scenario;
-  const written = declaration.text.slice(statement.span.start, statement.span.end).trim();
+  const written = standardText(declaration, statement.span).trim();
   return { since_ms, statement, text: written.replace(keyword, ''), place: { declaration, span: statement.span } };
 }
 

@@ -3,6 +3,7 @@
 import type { Edit, Fix } from '../../language/declaration';
 import { blocks, mayContain } from '../../language/schema/schema';
 import type { AttributeSchema, BlockSchema } from '../../language/schema/types';
+import { standardText } from '../../language/spelling/edits';
 import type { Attribute, Block, Item } from '../../language/tree';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import { readValue } from '../../model/bind/read-value';
@@ -45,7 +46,7 @@ export function placesOfAttribute(written: string): readonly AttributePlace[] {
 }
 
 function textOf({ declaration }: Pick<BlockAt, 'declaration'>, { span }: Item): string {
-  return declaration.text.slice(span.start, span.end);
+  return standardText(declaration, span);
 }
 
 function appendTo(target: BlockAt, statements: readonly string[]): Edit {

@@ -3,6 +3,7 @@
 import type { Declaration, Edit } from '../../language/declaration';
 import { lex } from '../../language/lexer';
 import { endOfLine } from '../../language/span';
+import { standardText } from '../../language/spelling/edits';
 import { isBareName, writeName, writeString } from '../../language/tokens';
 import type { Item } from '../../language/tree';
 import type { Design } from '../../model/design';
@@ -37,10 +38,10 @@ export interface NewBlock {
   readonly statements?: readonly string[];
 }
 
-/** Returns the value of an attribute as it is written in the block; undefined if a default applies. */
+/** Returns the value of an attribute in the block, in the standard spelling; undefined if a default applies. */
 export function writtenValue(at: BlockAt | undefined, name: string): string | undefined {
   const value = at && attributeIn(at.block, name)?.value;
-  return value && at.declaration.text.slice(value.span.start, value.span.end);
+  return value && standardText(at.declaration, value.span);
 }
 
 /** Returns the block for a keyword in the `defaults` of the file that has the declaration. */

@@ -3,6 +3,7 @@
 import type { Edit, Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Range } from '../../language/span';
+import { withStandardSpelling } from '../../language/spelling/edits';
 
 /** An edit of one file. */
 export interface PlacedEdit {
@@ -22,9 +23,10 @@ export function rangeIn(documents: readonly Document[], place: Place): { uri: st
 
 /** Returns the current ranges of edits; undefined if the text of one of them was removed. */
 export function placedEdits(edits: readonly Edit[], documents: readonly Document[]): readonly PlacedEdit[] | undefined {
-  const found = edits.flatMap(({ place, newText }) => {
+  const standard = withStandardSpelling(edits);
+  const found = standard.flatMap(({ place, newText }) => {
     const at = rangeIn(documents, place);
     return at ? [{ ...at, newText }] : [];
   });
-  return found.length === edits.length ? found : undefined;
+  return found.length === standard.length ? found : undefined;
 }

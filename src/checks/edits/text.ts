@@ -5,6 +5,7 @@ import type { Document } from '../../language/document';
 import { lex } from '../../language/lexer';
 import { blockSchema } from '../../language/schema/schema';
 import { endOfLine, startOfContents, type Span } from '../../language/span';
+import { standardText, withStandardSpelling } from '../../language/spelling/edits';
 import type { Attribute, Block, Item, ListValue, Value } from '../../language/tree';
 
 /** Indentation of one level, if the surrounding text has no tabs. */
@@ -64,16 +65,18 @@ function sortEdits(edits: readonly Edit[]): readonly Edit[] {
   return [...edits].sort((a, b) => a.place.span.start - b.place.span.start || a.place.span.end - b.place.span.end);
 }
 
-/** Returns the text of a span after the edits inside it. */
+/** Returns the text of a span after the edits inside it, in the standard spelling. */
 export function editedText(declaration: Declaration, span: Span, edits: readonly Edit[]): string {
+  const isInside = ({ place }: Edit): boolean =>
+    place.declaration === declaration && place.span.start >= span.start && place.span.end <= span.end;
   let text = '';
   let at = span.start;
-  for (const { place, newText } of sortEdits(edits)) {
-    if (place.declaration !== declaration || place.span.start < at || place.span.end > span.end) continue;
-    text += declaration.text.slice(at, place.span.start) + newText;
+  for (const { place, newText } of sortEdits(withStandardSpelling(edits.filter(isInside), span))) {
+    if (place.span.start < at) continue;
+    text += standardText(declaration, { start: at, end: place.span.start }) + newText;
     at = place.span.end;
   }
-  return text + declaration.text.slice(at, span.end);
+  return text + standardText(declaration, { start: at, end: span.end });
 }
 
 /** Returns the comments of a declaration inside the span. */

@@ -10,6 +10,7 @@ import { writeName, writeString } from '../../language/tokens';
 import type { Attribute, Block, Item } from '../../language/tree';
 import {
   certainBlock,
+  hasSecondMeaning,
   isModelled,
   kindOfRole,
   specialBlock,
@@ -32,6 +33,7 @@ import {
   type BlockAt,
 } from '../edits/text';
 import { removeValues } from '../edits/value-fixes';
+import { unknownWordCodes } from '../queries/unparsed';
 import { attributeMoves, witnessMoves, type Nesting } from './misplaced';
 import { statementFixes, statementMoves } from './statements';
 import { machineFixes, sharePathEdits } from './block-moves';
@@ -160,6 +162,29 @@ function valueFixes(cluster: Cluster, at: BlockAt, attribute: Attribute, finding
     : splitMemoryRange(at, attribute);
 }
 
+/** Checks whether a role names an element as its owner, which only a node can be. */
+function isNamedAsOwner({ groups }: Cluster, name: string): boolean {
+  const key = name.toLowerCase();
+  return groups.all.some(({ values }) =>
+    [values.owner, ...(values.preferred_owners ?? [])].some((ref) => ref?.key === key),
+  );
+}
+
+/** Checks whether an unknown word has a second meaning that the design does not rule out. */
+function isAmbiguous(cluster: Cluster, { code, place }: Finding): boolean {
+  const [own, parent] = unknownWordCodes.includes(code) ? (nestingAt(place) ?? []) : [];
+  if (!own) return false;
+  const { keyword, label } = own.block;
+  if (code === 'language/unknown-attribute')
+    return hasSecondMeaning(place.declaration.text.slice(place.span.start, place.span.end), keyword.text);
+  if (!hasSecondMeaning(keyword.text, parent?.block.keyword.text)) return false;
+  return !(label && certainBlock(keyword.text, undefined) === 'node' && isNamedAsOwner(cluster, label.text));
+}
+
+function withoutGuesses(cluster: Cluster, finding: Finding, fixes: readonly Fix[]): readonly Fix[] {
+  return isAmbiguous(cluster, finding) ? fixes.map((fix) => ({ ...fix, preferred: false })) : fixes;
+}
+
 const codesOfReading: ReadonlySet<string> = new Set([
   'language/syntax',
   'language/wrong-type',
@@ -236,7 +261,7 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
   };
 
   return findings.map((finding) => {
-    const fixes = codesOfReading.has(finding.code) ? fixesOf(finding) : finding.fixes;
+    const fixes = codesOfReading.has(finding.code) ? withoutGuesses(cluster, finding, fixesOf(finding)) : finding.fixes;
     const withFixes = fixes === finding.fixes ? finding : { ...finding, fixes };
     const incomplete = finding.code === 'language/missing-attribute' ? nestingAt(finding.place) : undefined;
     return incomplete ? withDefaultOfOtherFile(cluster, incomplete[0], withFixes) : withFixes;

@@ -3,8 +3,9 @@
 import type { Fix, Place } from '../../language/declaration';
 import { blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema, Referring } from '../../language/schema/types';
+import { isBareList } from '../../language/spelling/values';
 import { isNumber, writeName } from '../../language/tokens';
-import type { Attribute } from '../../language/tree';
+import type { Attribute, ListValue, Value } from '../../language/tree';
 import { namespacesOfAttribute } from '../../model/bind/report';
 import { certainAttribute } from '../../model/bind/suggestions';
 import type { Cluster } from '../../model/cluster';
@@ -26,9 +27,13 @@ function canReferTo(cluster: Cluster, schema: Referring, name: string): boolean 
   return namespacesOfAttribute(schema).some((kind) => firstNamed(cluster, kind, key));
 }
 
+function onlyBareItem(list: ListValue): Value | undefined {
+  return isBareList(list) && list.items.length === 1 ? list.items[0] : undefined;
+}
+
 /** `N1 N2` is a list, unless it is one name with a space. */
 export function splitNames(cluster: Cluster, at: BlockAt, attribute: Attribute): readonly Fix[] {
-  const { value } = attribute;
+  const value = attribute.value?.kind === 'list' ? onlyBareItem(attribute.value) : attribute.value;
   if (value?.kind !== 'string' || !value.text.includes(' ')) return [];
   const schema = intendedSchema(at, attribute);
   if (schema?.type !== 'references' || canReferTo(cluster, schema, value.text)) return [];

@@ -1,14 +1,41 @@
 /** Parses an attribute, `name = value`. */
 
 import { attributeSchema, blockSchema } from '../schema/schema';
+import type { AttributeSchema } from '../schema/types';
 import { coveringSpan, type Span } from '../span';
+import { hasTypeOf, isWrittenPlainly, standardValue } from '../spelling/values';
+import { spellingKey } from '../spelling/vocabulary';
 import { writeName, writeString, type Token } from '../tokens';
 import type { Attribute, Value, Word } from '../tree';
 import { isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
 import { parseForeignList, startsNext, type Takes } from './foreign-list';
 import { parsePhrase } from './phrase';
 import { parseParts } from './quantity';
+import { beginsRespelledItem, respelledAttribute } from './spelling';
 import { isOperator, parseValue, startsItem } from './values';
+
+/**
+ * Parses an attribute whose name has another spelling; undefined if none comes next. Another name, such as `type` for
+ * `kind`, only stands for the attribute if the value fits.
+ */
+export function parseRespelledAttribute(cursor: Cursor, parent: string | undefined): Attribute | undefined {
+  const found = respelledAttribute(cursor, parent);
+  const schema = found && schemaOf(parent, found.text);
+  if (!found || !schema) return undefined;
+  const { span, text, length } = found;
+  const start = cursor.state();
+  cursor.skip(length);
+  cursor.respell({ span, newText: text });
+  const key = schema.keyed === undefined ? undefined : cursor.peek();
+  const { item, bareList } = parseAfterName(cursor, parent, { span, text, quoted: false }, false, key);
+  const isSameWord = spellingKey(cursor.text.slice(span.start, span.end)) === spellingKey(text);
+  if (!isSameWord && !(item.value && hasTypeOf(schema, item.value))) {
+    cursor.restore(start);
+    return undefined;
+  }
+  cursor.endStatement(item.span, bareList);
+  return item;
+}
 
 /**
  * Parses `name = value`. The syntax of other languages (`"name": value`, `$name = value`, `name => value`) is reported
@@ -17,38 +44,73 @@ import { isOperator, parseValue, startsItem } from './values';
 export function parseAttribute(cursor: Cursor, parent: string | undefined, key: Token | undefined): Attribute {
   const first = cursor.next();
   const name: Word = { span: spanOf(first), text: first.text, quoted: false };
+  const { item, bareList } = parseAfterName(cursor, parent, name, first.kind !== 'name', key);
+  cursor.endStatement(item.span, bareList);
+  return item;
+}
+
+function parseAfterName(
+  cursor: Cursor,
+  parent: string | undefined,
+  name: Word,
+  isNameWrong: boolean,
+  key: Token | undefined,
+): { readonly item: Attribute; readonly bareList: Span | undefined } {
   const keyWord: Word | undefined = key ? wordOfToken(cursor.next()) : undefined;
   const firstSign = cursor.next();
   let sign = firstSign;
   while (isSign(cursor.peek()) && onSameLine(cursor.peek())) sign = cursor.next();
   const span = coveringSpan(name.span, spanOf(sign));
-  const isNameWrong = first.kind !== 'name';
   const isSignWrong = sign !== firstSign || sign.text !== '=';
   if (isNameWrong || isSignWrong) cursor.replaceReports(span);
   const isEmpty = startsNextAttribute(cursor);
-  const type = typeOf(parent, name.text);
+  const schema = schemaOf(parent, name.text);
+  const type = schema?.type;
   const takes = type === undefined ? undefined : (several[type] ?? 'single');
-  const value =
+  const written =
     isEmpty || (type === 'dependency' && skipListWithOr(cursor))
       ? undefined
       : (parseQuantity(cursor, type) ??
         parseForeignList(cursor, takes) ??
         parseWords(cursor, parent, name.text) ??
         withFurtherWords(cursor, parent, name.text, parseValue(cursor, `${name.text} =`)));
+  const standard = written && schema && standardValue(schema, cursor.text, written);
+  for (const replacement of standard?.replacements ?? []) {
+    if (standard?.value.kind === 'list') cursor.replaceReports(replacement.span);
+    else cursor.accept(replacement.span);
+    cursor.respell(replacement);
+  }
+  if (written && !schema) acceptAnySpelling(cursor, name.text, written);
+  const value = standard?.value ?? written;
   if (isEmpty) cursor.report(`Expected a value after '${name.text} ='.`, span);
   else if (value !== undefined && (isNameWrong || isSignWrong)) {
     const meant = `${name.text}${keyWord ? ` ${writeName(keyWord.text)}` : ''} =`;
     const space = value.span.start === span.end ? ' ' : '';
     cursor.report(
       `Expected '${meant}', found '${cursor.text.slice(span.start, span.end)}'.`,
-      { start: isNameWrong ? span.start : firstSign.start, end: isSignWrong ? span.end : first.end },
+      { start: isNameWrong ? span.start : firstSign.start, end: isSignWrong ? span.end : name.span.end },
       { title: `Change to ${meant}`, span, newText: `${meant}${space}` },
     );
   }
   // Replaces the report about missing quotation marks. An attribute with a number would still be wrong with them, and
   // is reported elsewhere.
   if (value?.kind === 'string' && numeric.has(type ?? '')) cursor.replaceReports(value.span);
-  return attribute(cursor, name, keyWord, value, sign);
+  const bareList = standard?.lacksBrackets ? standard.value.span : undefined;
+  return { item: attribute(cursor, name, keyWord, value, sign), bareList };
+}
+
+/** The name of an unknown attribute is reported, so its value needs no quotation marks and no standard unit. */
+function acceptAnySpelling(cursor: Cursor, name: string, value: Value): void {
+  if (value.kind === 'list') for (const item of value.items) acceptUnquoted(cursor, item);
+  if (!('text' in value)) return;
+  const written = cursor.text.slice(value.span.start, value.span.end);
+  const isQuantity = value.kind === 'number' && /^[\d.]+\s+[a-z]+$/i.test(written);
+  const isText = value.kind === 'string' && written === value.text && !(namesWitness.test(name) && / /.test(written));
+  if (isQuantity || isText || /^\$(?:true|false)$/i.test(written)) cursor.accept(value.span);
+}
+
+function acceptUnquoted(cursor: Cursor, item: Value): void {
+  if (item.kind === 'string' && isWrittenPlainly(item)) cursor.replaceReports(item.span);
 }
 
 const numeric: ReadonlySet<string> = new Set(['integer', 'number', 'size', 'duration', 'speed', 'percentage']);
@@ -59,9 +121,13 @@ const several: Readonly<Partial<Record<string, Takes>>> = {
   dependency: 'expression',
 };
 
-function typeOf(parent: string | undefined, name: string): string | undefined {
+function schemaOf(parent: string | undefined, name: string): AttributeSchema | undefined {
   const schema = parent === undefined ? undefined : blockSchema(parent);
-  return schema && attributeSchema(schema, name)?.type;
+  return schema && attributeSchema(schema, name);
+}
+
+function typeOf(parent: string | undefined, name: string): string | undefined {
+  return schemaOf(parent, name)?.type;
 }
 
 /** A text is only reported later if the attribute takes a number, or is unknown. */
@@ -130,7 +196,8 @@ function continuesText(cursor: Cursor, parent: string | undefined, takesNames: b
   if (startsLine || start !== cursor.lastEnd() + 1 || (kind !== 'name' && kind !== 'number')) return false;
   const isText = /^[A-Z0-9]/.test(text) || (takesNames && typeOf(parent, text) === undefined && !blockSchema(text));
   const isBeforeAttribute = cursor.peek(2).kind === '=' && typeOf(parent, cursor.peek(1).text) !== undefined;
-  return isText && !startsNext(cursor, 0) && (isBeforeAttribute || !startsItem(cursor));
+  if (!isText || startsNext(cursor, 0) || beginsRespelledItem(cursor, parent, 0)) return false;
+  return isBeforeAttribute || !startsItem(cursor);
 }
 
 /** The place of a witness often follows its kind: `disk "Cluster Disk 1"`. */

@@ -1,6 +1,6 @@
 /** The position of the parser in the tokens, and small tests of tokens. */
 
-import type { Problem } from '../declaration';
+import type { Problem, Replacement, Spelling } from '../declaration';
 import { startOfLine, type Span } from '../span';
 import type { Token } from '../tokens';
 import type { Word } from '../tree';
@@ -15,11 +15,24 @@ export interface MissingBraces {
 
 const noMissingBraces: MissingBraces = { offsets: [], isGuess: false };
 
+/** How far a cursor has read, and how much it has collected. */
+interface CursorState {
+  readonly index: number;
+  readonly problems: number;
+  readonly replaced: number;
+  readonly replacements: number;
+}
+
 /** Reads tokens from left to right and collects syntax errors. */
 export class Cursor {
   readonly problems: Problem[] = [];
-  /** The spans passed to `replaceReports`, from left to right. */
+  /** The spans passed to `replaceReports`. */
   readonly replaced: Span[] = [];
+  readonly spellings: Spelling[] = [];
+  /** The standard words for the statement that is being read. */
+  private readonly replacements: Replacement[] = [];
+  /** A copy of the tokens, once one of them is replaced. */
+  private ownTokens: Token[] | undefined;
   /** Whether the text has more `{` than `}`. */
   readonly lacksClosing: boolean;
   /** Whether the text has more `}` than `{`. */
@@ -32,7 +45,7 @@ export class Cursor {
   /** The last token must be the `end` token. */
   constructor(
     readonly text: string,
-    private readonly tokens: readonly Token[],
+    private tokens: readonly Token[],
     readonly missingBraces = noMissingBraces,
   ) {
     const open = countOpenBraces(tokens);
@@ -74,6 +87,44 @@ export class Cursor {
   /** Removes errors that the lexer reports in a span, because the parser reports the same problem. */
   replaceReports(span: Span): void {
     this.replaced.push(span);
+  }
+
+  /** Removes the errors in a span that has just been read. */
+  accept(span: Span): void {
+    this.replaceReports(span);
+    while ((this.problems.at(-1)?.span.start ?? -1) >= span.start) this.problems.pop();
+  }
+
+  /** Notes the standard spelling for a part of the current statement. */
+  respell(replacement: Replacement): void {
+    this.replacements.push(replacement);
+  }
+
+  /** Ends a statement. It is recorded if it does not have the standard spelling. */
+  endStatement(statement: Span, bareList?: Span): void {
+    if (this.replacements.length === 0 && !bareList) return;
+    const replacements = this.replacements.splice(0).sort((left, right) => left.span.start - right.span.start);
+    this.spellings.push({ statement, replacements, bareList });
+  }
+
+  /** Reads `token` in place of `count` tokens at a distance. */
+  replaceTokens(ahead: number, count: number, token: Token): void {
+    this.ownTokens ??= [...this.tokens];
+    this.ownTokens.splice(this.index + ahead, count, token);
+    this.tokens = this.ownTokens;
+  }
+
+  state(): CursorState {
+    const { index, problems, replaced, replacements } = this;
+    return { index, problems: problems.length, replaced: replaced.length, replacements: replacements.length };
+  }
+
+  /** Returns to an earlier state within the current statement. */
+  restore({ index, problems, replaced, replacements }: CursorState): void {
+    this.index = index;
+    this.problems.length = problems;
+    this.replaced.length = replaced;
+    this.replacements.length = replacements;
   }
 }
 

@@ -94,7 +94,8 @@ export function skipBareNames(cursor: Cursor, parent: string | undefined): boole
 export type Takes = 'list' | 'expression' | 'single';
 
 /**
- * Parses a list in the syntax of another language and reports it once; undefined if there is none. `takes`: what the
+ * Parses a list in the syntax of another language and reports it once; undefined if there is none. A list that only
+ * lacks its brackets is not reported. `takes`: what the
  * attribute takes, if it is known. For a single value, brackets would not help.
  */
 export function parseForeignList(cursor: Cursor, takes: Takes | undefined): Value | undefined {
@@ -102,13 +103,16 @@ export function parseForeignList(cursor: Cursor, takes: Takes | undefined): Valu
   const next = cursor.peek();
   if ((isWord(next) || next.kind === 'number') && next.text !== '@' && onSameLine(next) && cursor.peek(1).kind !== ',')
     return undefined;
-  const found = bracketed(cursor) ?? bare(cursor, takes === 'list' || takes === 'expression') ?? dashed(cursor);
+  const withoutBrackets = bare(cursor, takes === 'list' || takes === 'expression');
+  const found = withoutBrackets ?? bracketed(cursor) ?? dashed(cursor);
   if (!found) return undefined;
   const before = cursor.lastEnd();
   const first = cursor.peek();
   const last = cursor.peek(found.length - 1);
   cursor.skip(found.length);
   const span = coveringSpan(spanOf(first), spanOf(last));
+  const values = found.items.map(valueOf);
+  if (withoutBrackets && (takes === 'list' || takes === undefined)) return { kind: 'list', span, items: values };
   const items = found.items.map(({ kind, text }) => (kind === 'string' ? writeString(text) : writeName(text)));
   const meant = takes === 'expression' ? items.join(' and ') : `[${items.join(', ')}]`;
   const written = cursor.text.slice(span.start, span.end).replaceAll(/\s+/g, ' ');
@@ -116,10 +120,12 @@ export function parseForeignList(cursor: Cursor, takes: Takes | undefined): Valu
   const fix = first.startsLine
     ? { span: { start: before, end: span.end }, newText: ` ${meant}` }
     : { span, newText: meant };
+  // The commas in a dependency can also mean `or`.
+  const isGuess = takes === 'expression';
   cursor.replaceReports(span);
   if (takes === 'single') cursor.report(`Expected one value, found '${written}'.`, span);
-  else cursor.report(`Expected '${meant}', found '${written}'.`, span, { title: `Change to ${meant}`, ...fix });
-  const values = found.items.map(valueOf);
+  else
+    cursor.report(`Expected '${meant}', found '${written}'.`, span, { title: `Change to ${meant}`, isGuess, ...fix });
   if (takes === 'expression') return { kind: 'and', span, operands: values, parenthesized: false };
   return { kind: 'list', span, items: values };
 }

@@ -7,6 +7,7 @@ import { coveringSpan, type Span } from '../span';
 import { isNumber, writeName, type Token } from '../tokens';
 import type { Word } from '../tree';
 import { indentationAt, isSign, isWord, onSameLine, spanOf, type Cursor } from './cursor';
+import { beginsRespelledItem } from './spelling';
 
 /**
  * The header of a block in the syntax of another language (`node: HV-01 {`, `resource "node" "HV-01" {`, `node HV-01
@@ -111,7 +112,9 @@ function headerTokens(cursor: Cursor, parent: string | undefined): readonly Toke
     if (token.kind === '}') return opensInstead(cursor, parent, tokens.length) ? [...tokens, token] : tokens;
     if (!isFirst && startsBody(cursor, tokens.length)) return tokens;
     if (token.kind === ';' && cursor.peek(tokens.length + 1).kind !== '{') return tokens;
-    if (token.kind === 'name' && words > 1 && belongsIn(parent, token.text)) return tokens;
+    const mayBeginItem = token.kind === 'name' && words > 1;
+    if (mayBeginItem && (belongsIn(parent, token.text) || beginsRespelledItem(cursor, parent, tokens.length)))
+      return tokens;
     if (isWord(token) || token.kind === 'number') words += 1;
     if (token.kind === ',') commas += 1;
     tokens.push(token);

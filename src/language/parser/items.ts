@@ -5,13 +5,15 @@ import type { Problem, Replacement } from '../declaration';
 import { attributeSchema, blockSchema, keyedAttributes, mayContain } from '../schema/schema';
 import { isNameWithDigit } from '../schema/units';
 import { coveringSpan, endOfLine, startOfLine, type Span } from '../span';
-import type { Token } from '../tokens';
+import { readUnquoted } from '../spelling/values';
+import { writeString, type Token } from '../tokens';
 import type { Block, Item, Word } from '../tree';
-import { parseAttribute, parseWithoutEquals } from './attribute';
+import { parseAttribute, parseRespelledAttribute, parseWithoutEquals } from './attribute';
 import { describeToken, indentationAt, isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
 import { skipBareNames } from './foreign-list';
 import { belongsIn, foreignHeader, type ForeignHeader } from './header';
 import { sizeAfterLabel, type SizeAfterLabel } from './quantity';
+import { respelledKeyword } from './spelling';
 import { parseStatement, skipMisplacedStatement, startsStatement } from './statements';
 import { startsItem } from './values';
 
@@ -50,6 +52,12 @@ export function parseItems(cursor: Cursor, around: Surroundings): readonly Item[
     if (token.kind === 'end' || (token.kind === '}' && around.inBraces)) return trimmedToLength(items);
     if (token.kind === around.closer || (around.inBraces && cursor.isAtMissingBrace())) return trimmedToLength(items);
     if (around.byIndentation && endsByIndentation(cursor, token, around)) return trimmedToLength(items);
+    const respelled = token.kind === 'name' ? parseRespelledAttribute(cursor, around.parent) : undefined;
+    if (respelled) {
+      items.push(respelled);
+      continue;
+    }
+    if (token.kind === 'name') respellHeader(cursor, around.parent);
     if (!hasStatements && skipMisplacedStatement(cursor, around.parent)) continue;
     if (!hasStatements && skipBareNames(cursor, around.parent)) continue;
     const header = token.kind === ';' ? undefined : foreignHeader(cursor, around.parent);
@@ -67,6 +75,33 @@ export function parseItems(cursor: Cursor, around: Surroundings): readonly Item[
       items.push(...parseExtraBraces(cursor, around));
     } else skipStray(cursor, token);
   }
+}
+
+/** Lets the parser read the standard keyword of the block that comes next, and a path without quotation marks. */
+function respellHeader(cursor: Cursor, parent: string | undefined): void {
+  const keyword = respelledKeyword(cursor, parent);
+  if (keyword) {
+    cursor.replaceTokens(0, keyword.length, { ...cursor.peek(), end: keyword.span.end, text: keyword.text });
+    cursor.respell({ span: keyword.span, newText: keyword.text });
+  }
+  const label = cursor.peek(1);
+  const path = isUnquotedPath(cursor, parent)
+    ? readUnquoted(cursor.text, { ...wordOfToken(label), kind: 'string' })
+    : undefined;
+  if (path) {
+    cursor.replaceReports(path.span);
+    cursor.respell({ span: path.span, newText: writeString(path.text) });
+  }
+  if (!keyword && !path) return;
+  const last = isWord(label) && onSameLine(label) ? label : cursor.peek();
+  cursor.endStatement({ start: cursor.peek().start, end: last.end });
+}
+
+function isUnquotedPath(cursor: Cursor, parent: string | undefined): boolean {
+  const label = cursor.peek(1);
+  if (label.kind !== 'string' || cursor.text[label.start] === '"' || !onSameLine(label)) return false;
+  const { text } = cursor.peek();
+  return mayContain(parent, text) && /path|file/.test(blockSchema(text)?.label ?? '');
 }
 
 /** Checks whether a line ends a block without a closing brace, because it is not indented more than the header. */

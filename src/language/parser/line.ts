@@ -1,6 +1,7 @@
 /** Reads the words of one scenario statement. */
 
 import { durationUnits, isNameWithDigit, unitForSpelling, millisecondsOf } from '../schema/units';
+import { readQuantity } from '../spelling/values';
 import type { Token } from '../tokens';
 import type { NumberValue, Word } from '../tree';
 import { describeToken, isWord, spanOf, wordOfToken, type Cursor } from './cursor';
@@ -13,6 +14,8 @@ export interface ParsedLine {
   readonly end: number;
   readonly report: Cursor['report'];
   readonly replaceReports: Cursor['replaceReports'];
+  readonly text: string;
+  readonly respell: Cursor['respell'];
   /** Leaves the last tokens of the line to the next statement. */
   readonly giveBack: (count: number) => void;
   failed: boolean;
@@ -37,6 +40,8 @@ export function takeLine(cursor: Cursor, begin = false): ParsedLine {
     end: cursor.lastEnd(),
     report: cursor.report.bind(cursor),
     replaceReports: cursor.replaceReports.bind(cursor),
+    text: cursor.text,
+    respell: cursor.respell.bind(cursor),
     giveBack: (count) => cursor.skip(-count),
     failed: false,
   };
@@ -86,8 +91,24 @@ export function takeName(line: ParsedLine, what: string): Word | undefined {
   return wordOfToken(token);
 }
 
+/** Reads `15 min`, `6hours`, `"5m"` or `0`. Undefined for any other text, and for a time in the standard spelling. */
+function takeRespelledTime(line: ParsedLine): NumberValue | undefined {
+  const token = peekInLine(line);
+  if (!token || (token.kind === 'number' && isTime(numberOfToken(token)))) return undefined;
+  const next = line.tokens[line.at + 1];
+  const withNext =
+    next?.kind === 'name' ? readQuantity('duration', line.text, { start: token.start, end: next.end }) : undefined;
+  const time = withNext ?? readQuantity('duration', line.text, spanOf(token));
+  if (!time || !isTime(time)) return undefined;
+  line.at += withNext ? 2 : 1;
+  line.respell({ span: time.span, newText: time.text });
+  return time;
+}
+
 /** Reads a time after the word `after`. */
 export function takeDuration(line: ParsedLine, after: string): NumberValue | undefined {
+  const respelled = takeRespelledTime(line);
+  if (respelled) return respelled;
   const token = peekInLine(line);
   if (token?.kind !== 'number') {
     // Quotation marks, which the lexer asks for around `1:30`, would not make it a time.
@@ -110,7 +131,7 @@ function isTime({ value, unit }: NumberValue): boolean {
 
 function rejectTime(line: ParsedLine, { value, unit, text, span }: NumberValue): undefined {
   const why = whyNoTime(value, unit);
-  const meant = unit === undefined && value === 0 ? 's' : unitForSpelling(unit ?? '');
+  const meant = unitForSpelling(unit ?? '');
   const time = `${value}${meant ?? ''}`;
   const isMeant = value >= 0 && millisecondsOf(meant ?? '') !== undefined && millisecondsOf(unit ?? '') === undefined;
   const fix = isMeant ? { title: `Change to ${time}`, span, newText: time } : undefined;

@@ -28,6 +28,7 @@ export function parseDeclaration(file: string, text: string): Declaration {
     blocks: trimmedToLength(blocks),
     comments: trimmedToLength(comments),
     problems: conflicts.length > 0 ? conflicts : trimmedToLength(all.sort((a, b) => a.span.start - b.span.start)),
+    spellings: trimmedToLength(cursor.spellings),
     lineStarts: trimmedToLength(lineStartsOf(text)),
   };
 }
@@ -58,8 +59,9 @@ function findMissingBraces(text: string, tokens: readonly Token[]): MissingBrace
   return { offsets, isGuess: true };
 }
 
-/** Returns the problems that do not begin in one of the spans. Both lists must be sorted. */
-function outside(problems: readonly Problem[], spans: readonly Span[]): readonly Problem[] {
+/** Returns the problems, which must be sorted, that do not begin in one of the spans. */
+function outside(problems: readonly Problem[], excluded: readonly Span[]): readonly Problem[] {
+  const spans = excluded.toSorted((left, right) => left.start - right.start);
   let at = 0;
   return problems.filter(({ span: { start } }) => {
     while (at < spans.length && (spans[at]?.end ?? 0) <= start) at += 1;

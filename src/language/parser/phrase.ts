@@ -6,6 +6,7 @@ import type { Token } from '../tokens';
 import type { Value } from '../tree';
 import { isSign, isWord, onSameLine, type Cursor } from './cursor';
 import { belongsIn } from './header';
+import { beginsRespelledItem } from './spelling';
 import { isOperator } from './values';
 
 type Phrase = Extract<Value, { kind: 'name' | 'string' }>;
@@ -29,7 +30,7 @@ function beginsItem(cursor: Cursor, parent: string | undefined, at: number): boo
   const { text } = cursor.peek(at);
   const next = cursor.peek(at + 1);
   if (mayContain(parent, text) || text.includes('_') || next.kind === '{') return true;
-  if (isSign(next) && onSameLine(next)) return true;
+  if ((isSign(next) && onSameLine(next)) || beginsRespelledItem(cursor, parent, at)) return true;
   const hasArgument = followsOneSpace(cursor, at + 1) && next.kind !== '}' && !belongsIn(parent, next.text);
   if (!hasArgument) return false;
   const hasLabel = isQuoted(cursor, next) || cursor.peek(at + 2).kind === '{';

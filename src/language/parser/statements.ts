@@ -2,11 +2,15 @@
 
 import { correctedSpelling } from '../../util/text';
 import { blockSchema } from '../schema/schema';
-import type { AtStatement, ExpectStatement } from '../tree';
+import { spellingKey, statementVocabulary } from '../spelling/vocabulary';
+import type { Token } from '../tokens';
+import type { AtStatement, ExpectStatement, Word } from '../tree';
 import { parseActionPhrase } from './actions';
 import { isWord, onSameLine, spanOf, type Cursor } from './cursor';
 import { parseExpect } from './expectations';
 import { finishLine, peekInLine, takeDuration, takeLine, takeWord } from './line';
+
+type Statement = AtStatement | ExpectStatement;
 
 /** Parses `at TIME ACTION`, with the cursor at `at`. */
 function parseAt(cursor: Cursor): AtStatement {
@@ -33,7 +37,49 @@ export function startsStatement(cursor: Cursor): boolean {
 }
 
 /** Parses the statement that `startsStatement` has found. */
-export function parseStatement(cursor: Cursor): AtStatement | ExpectStatement {
+export function parseStatement(cursor: Cursor): Statement {
+  const start = cursor.state();
+  const asWritten = parseWords(cursor);
+  const isRead = cursor.problems.length === start.problems;
+  if (!isRead) cursor.restore(start);
+  const statement = isRead ? asWritten : (parseRespelled(cursor) ?? parseWords(cursor));
+  cursor.endStatement(statement.span);
+  return statement;
+}
+
+function namesIn(statement: Statement): readonly Word[] {
+  if (statement.kind === 'at') return statement.action?.arguments.flatMap(({ words }) => words) ?? [];
+  const { term } = statement;
+  if (!term || !('subject' in term)) return [];
+  const { name } = term.subject;
+  if (term.kind === 'owned') return [name, term.by];
+  return term.kind === 'state' && term.on ? [name, term.on.name] : [name];
+}
+
+/** Parses a statement whose keywords have another spelling. A name such as `Witness` can look like one, and keeps its own. */
+function parseRespelled(cursor: Cursor): Statement | undefined {
+  const start = cursor.state();
+  const { tokens } = takeLine(cursor, true);
+  const standardOf = ({ kind, text }: Token): string =>
+    (kind === 'name' ? statementVocabulary().get(spellingKey(text)) : undefined) ?? text;
+  const readAs = (textOf: (token: Token) => string): void => {
+    cursor.restore(start);
+    for (const [at, token] of tokens.entries())
+      if (cursor.peek(at).text !== textOf(token)) cursor.replaceTokens(at, 1, { ...token, text: textOf(token) });
+  };
+
+  readAs(standardOf);
+  const names = new Set(namesIn(parseWords(cursor)).map(({ span }) => span.start));
+  const isRead = cursor.problems.length === start.problems;
+  const keywords = new Set(tokens.filter((token) => isRead && !names.has(token.start)));
+  readAs((token) => (keywords.has(token) ? standardOf(token) : token.text));
+  if (!isRead) return undefined;
+  for (const token of keywords)
+    if (standardOf(token) !== token.text) cursor.respell({ span: spanOf(token), newText: standardOf(token) });
+  return parseWords(cursor);
+}
+
+function parseWords(cursor: Cursor): Statement {
   const { kind, text } = cursor.peek();
   if (kind === 'name' && text === 'at') return parseAt(cursor);
   return kind === 'name' && text === 'expect' ? parseExpect(cursor) : parseStrayStatement(cursor);

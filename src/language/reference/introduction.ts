@@ -195,6 +195,7 @@ export const syntaxSection = `## Syntax
 - \`version\` is one of ${versions.join(', ')}. The default is ${defaultVersion}, which also fits Azure Local.
 - There are no loops: declare each virtual machine, or import them. \`defaults { virtual_machine { memory = 4GB } }\` sets what they have in common. Only attributes are inherited from \`defaults\`: a \`vhd\` inside that block gives no virtual machine a disk. The exception is the adapters of a node, which are inherited.
 - Attributes are named after their Windows property: \`failover_threshold\` is _FailoverThreshold_. If Windows uses another name, the reference gives it in parentheses.
+- Other spellings with one meaning are read too, and get the hint [\`language/spelling\`](rules/language/spelling.md). Keywords, attributes and values from a fixed list can have any case and separators (\`PreferredOwners\`, \`three-way mirror\`). They can have Microsoft's names (\`MemoryStartup\`) or a few usual ones (\`ram\`, \`role\`, \`FC\`). A unit can follow a space, or be a word (\`256 GB\`, \`6 hours\`). A text or a list can lack its quotation marks or brackets if its end is clear (\`10.1.0.0/24\`, \`A, B\`). \`yes\`, \`no\`, \`$true\` and \`$false\` are read as \`true\` and \`false\`.
 `;
 
 /** The text before the table of actions. */

@@ -35,9 +35,10 @@ const durationWords = { d: 'day', h: 'hour', m: 'minute', s: 'second', ms: 'mill
 
 /** Returns the unit for another spelling: `G` or `GiB`, `min` or `seconds`. undefined for other words. */
 export function unitForSpelling(word: string): string | undefined {
-  const size = /^([kmgt])(?:i?b)?$/i.exec(word)?.[1];
+  const size = /^([kmgt])(?:i?b|(?:ilo|ega|iga|era)bytes?)?$/i.exec(word)?.[1];
   if (size !== undefined) return `${size.toUpperCase()}B`;
   if (/^hrs?$/i.test(word)) return 'h';
+  if (/^msecs?$/i.test(word)) return 'ms';
   const one = word.toLowerCase().replace(/(?<=..)s$/, '');
   return Object.entries(durationWords).find(([, known]) => one !== '' && known.startsWith(one))?.[0];
 }

@@ -2,6 +2,8 @@
 
 import type { AttributeSchema, Referring } from '../../language/schema/types';
 import { isNameWithDigit } from '../../language/schema/units';
+import { isAnswer } from '../../language/spelling/values';
+import { truthVocabulary } from '../../language/spelling/vocabulary';
 import { isBareName, writeName, writeString } from '../../language/tokens';
 import type { Value } from '../../language/tree';
 import { trimmedToLength } from '../../util/arrays';
@@ -44,8 +46,8 @@ export function readValue(schema: AttributeSchema, value: Value, context: ReadCo
     return severalValues(schema, value, context);
   switch (schema.type) {
     case 'integer': {
-      const truth = schema.max === 1 && value.kind === 'name' ? truths.get(value.text.toLowerCase()) : undefined;
-      if (truth !== undefined) return wrongType(context, value, '0 or 1', truth === 'true' ? '1' : '0');
+      const truth = schema.max === 1 && value.kind === 'name' ? truthOf(value.text) : undefined;
+      if (truth !== undefined) return wrongType(context, value, '0 or 1', truth ? '1' : '0');
       return readNumber(context.name, schema, value, context.reporter);
     }
     case 'number':
@@ -109,10 +111,16 @@ function isWordValue(value: Value): value is Extract<Value, { kind: 'name' | 'st
   return value.kind === 'name' || value.kind === 'string';
 }
 
-function wrongType(context: ReadContext, value: Value, expected: string, replacement?: string): undefined {
+function wrongType(
+  context: ReadContext,
+  value: Value,
+  expected: string,
+  replacement?: string,
+  preferred = true,
+): undefined {
   const { reporter } = context;
   const fixes =
-    replacement === undefined ? [] : [reporter.replacement(`Write ${replacement}`, value.span, replacement)];
+    replacement === undefined ? [] : [reporter.replacement(`Write ${replacement}`, value.span, replacement, preferred)];
   reporter.report('language/wrong-type', `${context.name} must be ${expected}.`, value.span, fixes);
   return undefined;
 }
@@ -123,37 +131,22 @@ function quotedName(value: Value): string | undefined {
 }
 
 /** Reports a value in the place of a name. */
-function wrongName(context: ReadContext, value: Value, expected: string, replacement?: string): undefined {
+function wrongName(context: ReadContext, value: Value, expected: string): undefined {
   const quoted = quotedName(value);
   const advice = quoted === undefined ? '' : '. A name that begins with a digit needs quotes';
-  return wrongType(context, value, expected + advice, quoted ?? replacement);
+  return wrongType(context, value, expected + advice, quoted);
 }
-
-const truths: ReadonlyMap<string, string> = new Map([
-  ['true', 'true'],
-  ['yes', 'true'],
-  ['on', 'true'],
-  ['1', 'true'],
-  ['allow', 'true'],
-  ['enabled', 'true'],
-  ['false', 'false'],
-  ['no', 'false'],
-  ['off', 'false'],
-  ['0', 'false'],
-  ['prevent', 'false'],
-  ['disabled', 'false'],
-]);
 
 /** Returns what a word such as `yes` or `off` says; undefined for any other word. */
 export function truthOf(word: string): boolean | undefined {
-  const truth = truths.get(word.toLowerCase());
+  const truth = truthVocabulary().get(word.toLowerCase());
   return truth === undefined ? undefined : truth === 'true';
 }
 
 function readBoolean(value: Value, context: ReadContext): boolean | undefined {
   if (value.kind === 'name' && (value.text === 'true' || value.text === 'false')) return value.text === 'true';
-  const meant = isWordValue(value) || value.kind === 'number' ? truths.get(value.text.toLowerCase()) : undefined;
-  return wrongType(context, value, 'true or false', meant);
+  const meant = 'text' in value ? truthOf(value.text) : undefined;
+  return wrongType(context, value, 'true or false', meant?.toString());
 }
 
 /** Reports a purpose such as `storage` in place of the role of a network. It does not decide the role, so no fix is preferred. */
@@ -178,8 +171,6 @@ function readKeyword(words: readonly string[], value: Value, context: ReadContex
   const text = isWordValue(value) || value.kind === 'number' ? value.text : undefined;
   const write = (word: string): string => (isBareName(word) ? word : writeString(word));
   if (text !== undefined && words.includes(text) && value.kind === (isBareName(text) ? 'name' : 'string')) return text;
-  if (text !== undefined && words.includes(text))
-    return wrongType(context, value, `written ${isBareName(text) ? 'without' : 'in'} quotes`, write(text));
   const expected = `one of ${formatList(words.map(write), 'or')}`;
   const meant = text === undefined ? undefined : certainValue(text, words);
   const edition = /(?:standard|datacenter)$/i.exec(text ?? '')?.[0];
@@ -244,7 +235,7 @@ function readList<T>(
     const bare = value.kind === 'name' ? value.text : quotedName(value);
     const item = value.kind === 'string' ? writeString(value.text) : bare;
     const meant = item === undefined ? undefined : `[${item}]`;
-    return wrongType(context, value, `a list of ${what} in brackets`, meant);
+    return wrongType(context, value, `a list of ${what} in brackets`, meant, !(isWordValue(value) && isAnswer(value)));
   }
   const result: T[] = [];
   for (const item of value.items) {
@@ -270,7 +261,9 @@ function readDependency(schema: Referring, value: Value, context: ReadContext): 
   }
   const names = value.kind === 'list' && value.items.every(isWordValue) ? value.items : undefined;
   const meant = names && names.length > 0 ? names.map((name) => writeName(name.text)).join(' and ') : undefined;
-  return wrongName(context, value, "an expression of names with 'and', 'or' and parentheses", meant);
+  const expected = "an expression of names with 'and', 'or' and parentheses";
+  // The commas of a list can also mean `or`.
+  return names ? wrongType(context, value, expected, meant, names.length === 1) : wrongName(context, value, expected);
 }
 
 function readWitness(value: Value, context: ReadContext): WitnessValue | undefined {

@@ -1,9 +1,16 @@
 /**
  * Finds the word of the language that an unknown word stands for. An administrator's term, a Windows name and a slip of
- * spelling are certain. A word that is only similar is a guess, because it can mean the opposite.
+ * spelling are certain. A word that is only similar is a guess, because it can mean the opposite. The words that are
+ * read without an error are in src/language/spelling/vocabulary.ts.
  */
 import { attributeSchema, blocks, blockSchema, mayContain, topKeywords } from '../../language/schema/schema';
 import type { BlockSchema } from '../../language/schema/types';
+import {
+  attributeVocabulary,
+  blockVocabulary,
+  vocabularyOfValues,
+  type Vocabulary,
+} from '../../language/spelling/vocabulary';
 import { correctedSpelling, editDistance, nearest } from '../../util/text';
 import { adviceForWord, normalizeWord, type WordAdvice } from './usual-words';
 
@@ -11,21 +18,21 @@ import { adviceForWord, normalizeWord, type WordAdvice } from './usual-words';
 type Synonyms = Readonly<Record<string, readonly string[]>>;
 
 const blockSynonyms: Synonyms = {
-  node: ['host', 'clusternode', 'hypervhost', 'hypervisor', 'vmhost'],
-  group: ['role', 'clusterrole', 'clusteredrole', 'clustergroup', 'resourcegroup'],
+  node: ['host', 'hypervhost', 'hypervisor', 'vmhost'],
+  group: ['resourcegroup'],
   virtual_machine: ['vm', 'machine', 'guest'],
   storage: ['san', 'nas', 'array', 'pool', 'storagepool'],
-  disk: ['lun', 'clusterdisk'],
+  disk: ['lun'],
   physical_disk: ['disk', 'lun', 'clusterdisk'],
-  vhd: ['disk', 'vhdx', 'vmdk', 'harddisk', 'harddrive', 'virtualdisk', 'virtualharddisk', 'vhdpath', 'newvhdpath'],
+  vhd: ['disk', 'vmdk', 'harddisk', 'harddrive', 'virtualdisk', 'vhdpath', 'newvhdpath'],
   passthrough_disk: ['passthrough', 'passthru', 'rdm'],
   volume: ['drive', 'partition', 'path', 'letter', 'driveletter', 'mount', 'mountpoint', 'accesspath'],
-  network: ['vlan', 'subnet', 'clusternetwork'],
-  adapter: ['nic', 'hba', 'netadapter', 'networkadapter'],
+  network: ['vlan', 'subnet'],
+  adapter: ['hba'],
   quorum: ['witness', 'filesharewitness', 'diskwitness', 'cloudwitness'],
   ip_address: ['ip', 'address'],
   network_name: ['listener', 'clientaccesspoint', 'netname'],
-  file_share: ['share', 'smbshare'],
+  file_share: ['share'],
   generic_service: ['service'],
   generic_application: ['application', 'app'],
   workload: ['application', 'app', 'service'],
@@ -80,8 +87,6 @@ const specialBlocks: readonly SpecialBlock[] = [
 
 const attributeSynonyms: Synonyms = {
   memory: ['ram', 'mem', 'startupmemory', 'startupram', 'totalmemory', 'memorycapacity'],
-  minimum_memory: ['minmemory', 'minram', 'minimumram'],
-  maximum_memory: ['maxmemory', 'maxram', 'maximumram'],
   memory_reserve: ['reserve', 'reservedmemory', 'hostreserve'],
   processors: [
     'cpu',
@@ -94,10 +99,9 @@ const attributeSynonyms: Synonyms = {
     'processorcount',
     'logicalprocessorcount',
   ],
-  cores: ['physicalcores', 'totalcores', 'numberofcores'],
+  cores: ['numberofcores'],
   processor_vendor: ['cpuvendor'],
   processor_generation: ['cpumodel', 'cpugeneration', 'processormodel'],
-  virtual_switches: ['vswitch', 'vswitches', 'virtualswitch', 'vmswitch'],
   offline_action: ['stopaction'],
   speed: ['bandwidth'],
   drives: ['disks', 'drivespernode', 'diskspernode', 'capacitydrives'],
@@ -112,13 +116,13 @@ const attributeSynonyms: Synonyms = {
   priority: ['startuppriority', 'startpriority'],
   owner: ['host', 'node', 'primary', 'primaryreplica', 'primarynode', 'activenode'],
   host: ['node', 'computername'],
-  preferred_owners: ['preferredowner', 'preferredhost', 'preferredhosts', 'preferrednode', 'preferrednodes'],
-  possible_owners: ['possibleowner', 'possiblehost', 'possiblehosts', 'possiblenode', 'possiblenodes'],
+  computer_name: ['name'],
+  local_account: ['credential'],
   failover_threshold: ['maxfailures', 'maximumfailures', 'maxfailovers', 'maximumfailovers'],
   nodes: ['hosts'],
   members: ['nodes', 'hosts', 'vms'],
   groups: ['roles', 'vms'],
-  depends_on: ['dependencies', 'dependency', 'requires'],
+  depends_on: ['requires'],
   needs: ['dependson', 'dependencies', 'requires', 'members', 'roles', 'vms'],
   tier: ['sla', 'servicelevel'],
   protected_by: ['backup', 'backups', 'replication', 'protection', 'backedupby'],
@@ -131,15 +135,12 @@ const attributeSynonyms: Synonyms = {
   interval: ['frequency', 'every', 'schedule'],
   restore_speed: ['speed', 'restorerate', 'throughput'],
   lag: ['asyncrpo', 'delay'],
-  auto_failback: ['failback', 'allowfailback'],
   anti_affinity_class_names: ['antiaffinity'],
-  node_weight: ['vote', 'votes', 'weight'],
+  node_weight: ['weight'],
   virtual_tpm: ['tpm', 'vtpm'],
-  generation: ['gen'],
-  version: ['os', 'release', 'windows'],
-  guest_os: ['os', 'operatingsystem'],
+  version: ['release', 'windows'],
   tolerates: ['tolerance', 'ftt', 'failurestotolerate'],
-  shared_volume: ['csv', 'shared', 'clustersharedvolume'],
+  shared_volume: ['shared'],
   storage: ['san', 'array', 'pool', 'storagepool', 'storagepoolname', 'storagepoolfriendlyname'],
   witness: [
     'witnessshare',
@@ -151,27 +152,55 @@ const attributeSynonyms: Synonyms = {
     'nodeanddiskmajority',
     'nodeandfilesharemajority',
   ],
-  model: ['quorummodel', 'quorummode'],
   size: ['capacity'],
   state: ['status'],
-  address: ['ip', 'ipaddress', 'staticaddress'],
-  subnet: ['ip', 'cidr'],
-  kind: ['type', 'protocol'],
+  address: ['staticaddress'],
+  subnet: ['ip'],
+  kind: ['protocol'],
   type: ['kind'],
 };
 
-/** Returns the word of the schema that has this name, Windows name or synonym. */
+/**
+ * Words that also mean something else, by the block that they are written in. A fix offers the usual meaning, but is not
+ * preferred.
+ */
+const secondMeanings: Synonyms = {
+  'top of the file': [
+    'host',
+    'hypervhost',
+    'hypervisor',
+    'vmhost',
+    'nas',
+    'pool',
+    'storagepool',
+    'vm',
+    'machine',
+    'guest',
+  ],
+  node: ['cpu', 'cpus', 'vcpu', 'vcpus', 'cpucount', 'numcpu', 'processorcount', 'numberofcores'],
+  storage: ['disks'],
+  disk: ['shared'],
+  replica: ['delay'],
+  group: ['application', 'app'],
+  virtual_machine: ['stopaction'],
+  cluster: ['responsetime'],
+  backup: ['speed', 'throughput'],
+};
+
+/** Checks whether a word in a block of kind `parent` (undefined: at the top of a file) can mean two things. */
+export function hasSecondMeaning(word: string, parent: string | undefined): boolean {
+  const place = parent ?? 'top of the file';
+  return Object.hasOwn(secondMeanings, place) && secondMeanings[place]?.includes(normalizeWord(word)) === true;
+}
+
+/** Returns the word among `candidates` that a name is a spelling or a synonym of. */
 function findByName(
   name: string,
-  candidates: readonly (readonly [string, { readonly property?: string } | undefined])[],
+  candidates: readonly string[],
+  vocabulary: Vocabulary,
   synonyms: Synonyms,
 ): string | undefined {
-  const found = candidates.find(([word, schema]) => {
-    // A property can list several names, or explain one in parentheses.
-    const windowsNames = schema?.property?.replace(/ \(.*/, '').split(', ') ?? [];
-    return [word, ...windowsNames, ...(synonyms[word] ?? [])].some((known) => normalizeWord(known) === name);
-  });
-  return found?.[0];
+  return candidates.find((word) => vocabulary.get(name) === word || synonyms[word]?.includes(name));
 }
 
 /** With more changes, a word is another word: `startup_delay` is not `restart_delay`. */
@@ -201,8 +230,9 @@ function mayBeMisspeltBlock(keyword: string, parent: string | undefined): boolea
 /** Returns the keyword that was certainly meant in a block of kind `parent` (undefined: at the top of a file). */
 export function certainBlock(keyword: string, parent: string | undefined): string | undefined {
   const allowed = blocksIn(parent);
-  const candidates = allowed.map((word) => [word, blockSchema(word)] as const);
-  const named = findByName(normalizeWord(keyword), candidates, blockSynonyms) ?? specialBlock(keyword, parent)?.keyword;
+  const named =
+    findByName(normalizeWord(keyword), allowed, blockVocabulary(parent), blockSynonyms) ??
+    specialBlock(keyword, parent)?.keyword;
   return named ?? (mayBeMisspeltBlock(keyword, parent) ? correctedSpelling(keyword, allowed) : undefined);
 }
 
@@ -263,7 +293,9 @@ export function attributeNamed(name: string, block: BlockSchema, taken?: Readonl
   const free = Object.entries(block.attributes).filter(([word]) => taken?.has(word) !== true);
   // PowerShell puts the unit in the name: MemoryStartupBytes, MemoryGB.
   const word = normalizeWord(name).replace(/(?<=.)(?:bytes|[mgt]b)$/, '');
-  return findByName(word, free, attributeSynonyms) ?? free.find(([, { label }]) => normalizeWord(label) === word)?.[0];
+  const names = free.map(([attribute]) => attribute);
+  const named = findByName(word, names, attributeVocabulary(keywordsOfSchemas.get(block)), attributeSynonyms);
+  return named ?? free.find(([, { label }]) => normalizeWord(label) === word)?.[0];
 }
 
 const keywordsOfSchemas: ReadonlyMap<BlockSchema, string> = new Map(
@@ -315,34 +347,15 @@ export function isDependsOn(name: string): boolean {
   return attributeNamed(name, blocks.virtual_machine) === 'depends_on';
 }
 
-/** The numbers are the values of a role's Priority and a network's Role in PowerShell. */
 const valueSynonyms: Synonyms = {
-  high: ['3000'],
-  medium: ['2000', 'normal'],
-  low: ['1000'],
-  no_auto_start: ['0'],
-  none: ['0'],
-  cluster: ['1', 'clusteronly'],
-  client: ['clientonly'],
-  cluster_and_client: ['3', 'both', 'clientandcluster'],
-  fibre_channel: ['fc', 'fiberchannel'],
-  storage_spaces_direct: ['s2d'],
-  ssd: ['flash', 'allflash'],
-  two_way_mirror: ['2waymirror'],
-  three_way_mirror: ['3waymirror'],
-  nested_two_way_mirror: ['nestedmirror', 'nested2waymirror'],
+  medium: ['normal'],
+  cluster_and_client: ['both'],
+  nested_two_way_mirror: ['nestedmirror'],
   // With two servers, this is nested.
   mirror_accelerated_parity: ['nestedparity', 'nestedmirroracceleratedparity'],
   four_copies: ['fourwaymirror', '4waymirror'],
-  automatic: ['auto'],
-  synchronous: ['sync', 'synchronouscommit'],
-  asynchronous: ['async', 'asynchronouscommit'],
-  node_and_disk_majority: ['nodeanddisk', 'diskwitness'],
-  node_and_file_share_majority: ['nodeandfileshare', 'filesharewitness'],
-  node_and_cloud_majority: ['nodeandcloud', 'cloudwitness'],
   different_node: ['antiaffinity'],
   same_node: ['affinity'],
-  save: ['savestate'],
 };
 
 /** Returns the word among the valid values that was certainly meant, such as `2022` for `Windows Server 2022`. */
@@ -351,8 +364,10 @@ export function certainValue(text: string, words: readonly string[]): string | u
     /^(?:windows|win|ws)?(?:server)?(20\d\d(?:r2)?)(?:standard|datacenter)?$/,
     '$1',
   );
-  const candidates = words.map((word) => [word, undefined] as const);
-  return findByName(name, candidates, valueSynonyms) ?? correctedSpelling(text.replaceAll(' ', '_'), words);
+  return (
+    findByName(name, words, vocabularyOfValues(words), valueSynonyms) ??
+    correctedSpelling(text.replaceAll(' ', '_'), words)
+  );
 }
 
 const closestReleases: readonly (readonly [RegExp, string])[] = [

@@ -1,6 +1,7 @@
 /** Changes, adds and removes the actions and expectations of a scenario. */
 
 import { createDocument } from '../../../language/document';
+import { standardText } from '../../../language/spelling/edits';
 import type { AtStatement, Block, ExpectStatement } from '../../../language/tree';
 import { bindDeclaration, type BoundDeclaration } from '../../../model/bind/declaration';
 import type { Design } from '../../../model/design';
@@ -63,6 +64,11 @@ function intendedLine({ cluster }: Design, scenario: FormBlock, line: string): s
   );
 }
 
+function standardLine(scenario: FormBlock, line: string): string {
+  const declaration = bindLine(scenario, line)?.declaration;
+  return declaration ? standardText(declaration, { start: opening.length, end: opening.length + line.length }) : line;
+}
+
 /** Returns why a line cannot be a statement of the design; undefined if it can. */
 function problemOf(design: Design, scenario: FormBlock, line: string): string | undefined {
   const bound = bindLine(scenario, line);
@@ -99,7 +105,7 @@ export function changeStatement(
     isLoose ? timedAction(design, own, old?.kind === 'at' ? old : undefined, given) : given,
     kind,
   );
-  const line = intendedLine(design, scenario, typed) ?? typed;
+  const line = intendedLine(design, scenario, typed) ?? standardLine(scenario, typed);
   const refused = problemOf(design, scenario, line);
   if (refused !== undefined) return { refused };
   if (old) return { edits: [replaceKeepingComments(declaration, old.span, line)] };

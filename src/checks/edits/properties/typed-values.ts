@@ -204,7 +204,7 @@ function translate(text: string, schema: AttributeSchema, context: TypingContext
 export function readTyped(text: string, schema: AttributeSchema, context: TypingContext): TypedValue {
   const value = translate(text.trim(), schema, context);
   if ('refused' in value) return value;
-  const declaration = parseDeclaration('', `node N { value = ${value.written} }`);
+  const declaration = parseDeclaration('', `group G { owner = ${value.written} }`);
   const [item, further] = declaration.blocks[0]?.items ?? [];
   if (declaration.problems.length > 0 || further || item?.kind !== 'attribute' || !item.value) {
     const hint = schema.type === 'dependency' ? ' Join the names with and, or and parentheses.' : '';
