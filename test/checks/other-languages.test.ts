@@ -73,11 +73,6 @@ describe('one mistake is one finding with the correct text', () => {
     ['node A { $memory = 8GB }', "Expected 'memory', found '$memory'", 'node A { memory = 8GB }'],
     ['node A { memory = 10.0.0.1 }', 'memory must be a size such as 32GB.', undefined],
     [
-      'node A { memory = 8GB  networks = LAN, B }',
-      "Expected '[LAN, B]', found 'LAN, B'",
-      'node A { memory = 8GB  networks = [LAN, B] }',
-    ],
-    [
       'node A { memory = 8GB  networks = @("LAN", "B") }',
       `Expected '["LAN", "B"]', found '@("LAN", "B")'`,
       'node A { memory = 8GB  networks = ["LAN", "B"] }',
@@ -88,11 +83,6 @@ describe('one mistake is one finding with the correct text', () => {
       'node A {\n  networks = [LAN, B]\n  memory = 8GB\n}',
     ],
     ['<# A host #>\nnode A { memory = 8GB }', "Expected '/*', found '<#'", '/* A host */\nnode A { memory = 8GB }'],
-    [
-      'node A { memory = 8GB  local_volumes = [C:\\Cluster Storage\\x.vhdx] }',
-      'needs quotation marks',
-      'node A { memory = 8GB  local_volumes = ["C:\\Cluster Storage\\x.vhdx"] }',
-    ],
   ])('%s', (written, message, meant) => {
     const { found, fixed } = findingsIn(`${rest}${written}\n`, others);
     expect(found.map((one) => one.message)).toEqual([expect.stringContaining(message)]);

@@ -10,7 +10,7 @@ const design = `cluster "HV-CLUSTER" {
 network "LAN" { subnet = "10.0.0.0/24"  role = custer }
 
 node "HV-01" { memory = 32GB  features = [hyper_v] }
-node "HV-02" { memory = "32GB"  networks = [LAN] }
+node "HV-02" { memory = 32h  networks = [LAN] }
 node "HV-03" {
   memory = 32GB
   processors =
@@ -39,7 +39,7 @@ group "VM2" {
 const expected: readonly (readonly [string, string])[] = [
   ['language/unknown-attribute', 'memmory'],
   ['language/wrong-type', 'custer'],
-  ['language/wrong-type', '"32GB"'],
+  ['language/wrong-type', '32h'],
   ['language/syntax', ''],
   ['node/feature-missing', 'node "HV-01"'],
   ['language/unresolved-reference', 'SAN9'],

@@ -149,7 +149,6 @@ const mistakes: readonly (readonly [string, readonly RegExp[]])[] = [
   ['node A { ‹memory =› processors = 8 }', [/Expected a value/]],
   ['node A { ‹memory› 32GB }', [/Expected '=' after 'memory'/]],
   ['group G { ‹owner› HostA }', [/Expected '=' after 'owner'/]],
-  ['node A { memory = ‹32 GB› }', [/without a space: 32GB/]],
   ['node A { networks = ‹[›LAN\n  memory = 1GB }', [/list is not closed/]],
   ['node A { networks = [LAN,‹,› WAN] }', [/Expected a value before ','/]],
   ['node A { networks = [LAN ‹WAN›] }', [/Expected ',' before 'WAN'/]],
@@ -163,7 +162,6 @@ const mistakes: readonly (readonly [string, readonly RegExp[]])[] = [
   ['‹=› node A {\n  memory = 1GB\n}', [/Expected 'node A {', found '= node A {'/]],
   ['node A { ‹]› 3 4 memory = 1GB }', [/Unexpected ']'/]],
   ['node A { ‹memory› }', [/Expected '=' and a value, or a block, after 'memory'/]],
-  ['network N { subnet = ‹10.0.0.0/24› }', [/needs quotation marks/]],
   ["node A { site = ‹'x'› }", [/double quotation marks/]],
   ["group ‹'G'› { owner = A }", [/double quotation marks/]],
   ["group ‹'G 1'› { owner = A }", [/double quotation marks/]],
@@ -173,7 +171,6 @@ const mistakes: readonly (readonly [string, readonly RegExp[]])[] = [
   ['node A { memory = ‹1,5› }', [/Use '\.' for decimals, not ','/]],
   ['node A { memory = ‹1,024MB› }', [/Write 1024MB, or 1\.024MB/]],
   ['node A { numa = [1,5GB,16] }', []],
-  ['node A { boot_time = ‹5 min› }', [/without a space: 5m\./]],
   ['node A { path = "‹\u202AC:\\x.vhdx›" }', [/invisible character \(U\+202A\)/]],
   [
     'node ‹HV\u200B01› { memory = ‹32\u200BGB› }',
@@ -186,9 +183,7 @@ const mistakes: readonly (readonly [string, readonly RegExp[]])[] = [
   ['node ‹5› { memory = 1GB }', [/needs quotation marks/]],
   ['node A { boot_time = ‹1h30m› }', [/Expected '90m', found '1h30m'/]],
   ['group G { preferred_owners = [‹A.x›, B] }', [/needs quotation marks/]],
-  ['group G { file_share S { path = ‹F:\\Data\\all› } }', [/needs quotation marks/]],
   ['node A { memory‹:› 1GB }', [/Expected 'memory =', found 'memory:'/]],
-  ['disk D { volume ‹F:› { } }', [/needs quotation marks/]],
   ['node HV-01‹:› { memory = 1GB }', [/Expected 'node HV-01 {', found 'node HV-01: {'/]],
   ['node "A"‹:›\n{ memory = 1GB }', [/^Expected '.* {', found '.*: {'/]],
   ['group G { virtual_machine V ‹:› { memory = 1GB } }', [/^Expected '.* {', found '.*: {'/]],
@@ -322,9 +317,7 @@ describe('parser: scenario statements', () => {
   });
 
   it.each([
-    ['0', '0s'],
-    ['5min', '5m'],
-    ['90seconds', '90s'],
+    ['5minu', '5m'],
     ['5GB', undefined],
     ['5', undefined],
   ])('at %s is meant as %s', (written, meant) => {

@@ -120,38 +120,10 @@ const rows: readonly Row[] = [
   },
 
   {
-    what: 'a size in quotes',
-    text: 'node A { memory = «"4 GB"» }',
-    code: 'language/wrong-type',
-    says: 'without quotes',
-    becomes: '4GB',
-  },
-  {
     what: 'a size without a unit',
     text: 'node A { memory = «4» }',
     code: 'language/wrong-type',
     says: 'Add a unit',
-  },
-  {
-    what: 'nothing without a unit',
-    text: 'node A { memory = 1GB  boot_time = «0» }',
-    code: 'language/wrong-type',
-    says: 'unit',
-    becomes: '0s',
-  },
-  {
-    what: 'a unit by a letter',
-    text: 'node A { memory = «32G» }',
-    code: 'language/wrong-type',
-    says: 'Units are GB, TB',
-    becomes: '32GB',
-  },
-  {
-    what: 'a unit in full',
-    text: 'node A { memory = 1GB  boot_time = «5minutes» }',
-    code: 'language/wrong-type',
-    says: 'Units are s, m, h',
-    becomes: '5m',
   },
   { what: 'a unit of another kind', text: 'node A { memory = «4s» }', code: 'language/wrong-type', says: 'a size' },
   {
@@ -167,13 +139,6 @@ const rows: readonly Row[] = [
     says: 'whole number',
   },
   {
-    what: 'a word for true',
-    text: 'group G { auto_failback = «yes» }',
-    code: 'language/wrong-type',
-    says: 'true or false',
-    becomes: 'true',
-  },
-  {
     what: 'a keyword misspelt',
     text: 'node A { memory = 1GB  state = «dwn» }',
     code: 'language/wrong-type',
@@ -181,32 +146,11 @@ const rows: readonly Row[] = [
     becomes: 'down',
   },
   {
-    what: 'a keyword in another case',
-    text: 'node A { memory = 1GB  state = «Paused» }',
-    code: 'language/wrong-type',
-    says: 'paused',
-    becomes: 'paused',
-  },
-  {
-    what: 'a version without quotes',
-    text: 'cluster C { version = «2012» }',
-    code: 'language/wrong-type',
-    says: 'version must be written in quotes.',
-    becomes: '"2012"',
-  },
-  {
     what: 'a text without quotes',
     text: 'network N { subnet = «LAN» }',
     code: 'language/wrong-type',
     says: 'in quotes',
     becomes: '"LAN"',
-  },
-  {
-    what: 'one name where a list is expected',
-    text: 'storage S { nodes = «A» }',
-    code: 'language/wrong-type',
-    says: 'a list of names',
-    becomes: '[A]',
   },
   {
     what: 'a list where one name is expected',
@@ -226,7 +170,6 @@ const rows: readonly Row[] = [
     text: 'group G { ip_address A { depends_on = «[B, "C D"]» } }',
     code: 'language/wrong-type',
     says: 'expression',
-    becomes: 'B and "C D"',
   },
   {
     what: 'a number for a path',

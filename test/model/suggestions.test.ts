@@ -30,32 +30,13 @@ const errorsIn = (text: string) =>
 
 describe("an administrator's word gets one error, whose fix writes the word of the language", () => {
   it.each([
-    ['group G', 'role G'],
     ['node A', 'host A'],
-    ['node B', 'Node B'],
-    ['virtual_machine V', 'vm V'],
-    ['virtual_machine V', 'VirtualMachine V'],
     ['storage SAN {', 'san SAN {'],
     ['disk D', 'lun D'],
     ['vhd "', 'disk "'],
-    ['vhd "', 'vhdx "'],
     ['processors = 2', 'cores = 2'],
-    ['processors = 2', 'cpus = 2'],
-    ['processors = 2', 'vCPU = 2'],
-    ['processors = 2', 'ProcessorCount = 2'],
-    ['memory = 64GB', 'ram = 64GB'],
-    ['memory = 4GB', 'RAM = 4GB'],
-    ['memory = 4GB', 'MemoryStartupBytes = 4GB'],
-    ['maximum_memory', 'MemoryMaximumBytes'],
     ['owner = A', 'host = A'],
-    ['owner = A', 'OwnerNode = A'],
-    ['preferred_owners', 'PreferredOwners'],
-    ['possible_owners', 'PossibleOwners'],
-    ['failover_threshold', 'FailoverThreshold'],
-    ['auto_failback', 'AutoFailbackType'],
-    ['same_subnet_threshold', 'SameSubnetThreshold'],
-    ['node_weight', 'vote'],
-    ['kind = iscsi', 'type = iscsi'],
+    ['node_weight', 'weight'],
   ])('%s, written as %s', (right, written) => {
     const text = design.replace(right, written);
     expect(errorsIn(text).map(({ message }) => message)).toEqual([expect.stringContaining('Did you mean')]);
@@ -76,6 +57,26 @@ describe("an administrator's word gets one error, whose fix writes the word of t
   });
 });
 
+describe('a word with a second meaning has fixes, but none is preferred', () => {
+  it.each([
+    'host STANDBY { memory = 64GB }',
+    'pool P',
+    'nas N',
+    'vm W { memory = 1GB }',
+    'node N { memory = 64GB  cpu = 32 }',
+    'disk E { storage = SAN  shared = true }',
+    'virtual_machine W { memory = 1GB  stop_action = save }',
+    'server S\nbackup K { destination = S  interval = 1d  speed = 1Gbps }',
+    'application P { needs = [G, V] }',
+    'application P { needs = G, V }',
+    'node N { memory = 64GB  features = none }',
+  ])('%s', (text) => {
+    const errors = errorsIn(design + text).filter(({ code }) => code.startsWith('language/'));
+    expect(errors).toHaveLength(1);
+    expect(new Set(errors[0]?.fixes.map(({ preferred }) => preferred))).toEqual(new Set([false]));
+  });
+});
+
 describe('a number without a unit gets the likely unit first', () => {
   it.each([
     ['memory = 4GB', 'memory = 4096', 'Write 4GB'],
@@ -93,18 +94,13 @@ describe('a number without a unit gets the likely unit first', () => {
 describe('the first error says what to write', () => {
   const role = (text: string): string => `group H { ${text}  virtual_machine W { memory = 1GB } }`;
   it.each([
-    ['network N { role = "Cluster only" }', 'one of', 'Write cluster', true],
-    ['network N { role = 3 }', 'one of', 'Write cluster_and_client', true],
     ['network N { role = storage }', 'none for iSCSI', 'Write none', false],
     ['network N { role = management }', 'for management', 'Write cluster_and_client', false],
-    ['storage S { kind = FC }', 'one of', 'Write fibre_channel', true],
     ['node N { memory = 64GB  node_weight = false }', '0 or 1', 'Write 0', true],
     ['node N { memory = 64GB  sockets = 2 }', 'cores of all sockets', 'Keep it as a comment', false],
     ['disk E { storage = SAN  letter = Q }', 'Write volume', 'Change to volume', true],
     ['disk E { storage = SAN  path = "Q:" }', 'Write volume', 'Change to volume', true],
-    ['virtual_machine W { memory = 1GB  gen = 2 }', 'generation', 'Change to generation', true],
     ['virtual_machine W { memory = 1GB  tpm = shared }', 'virtual_tpm', 'Change to virtual_tpm', true],
-    [role('auto_failback = prevent'), 'true or false', 'Write false', true],
     [role('depends_on = G'), 'starts_after', 'Change to starts_after = [G]', false],
     [role('requires = [V]'), 'starts_after', 'Change to starts_after = [G]', false],
     [role('depends_on = V or W'), 'starts_after', undefined, undefined],

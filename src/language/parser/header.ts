@@ -233,6 +233,7 @@ export function foreignHeader(cursor: Cursor, parent: string | undefined): Forei
   };
   const isNameRight = others.length === 0 && name?.isRight === true;
   const rightStarts = new Set([
+    ...(cursor.spellings.at(-1)?.replacements.map(({ span }) => span.start) ?? []),
     ...(kind.isRight && !kind.quoted && kind.text === keyword ? [kind.span.start] : []),
     ...(isNameRight ? [name.span.start] : []),
     ...(last.kind === '{' ? [last.start] : []),

@@ -43,6 +43,8 @@ export function parseStatement(cursor: Cursor): Statement {
   const isRead = cursor.problems.length === start.problems;
   if (!isRead) cursor.restore(start);
   const statement = isRead ? asWritten : (parseRespelled(cursor) ?? parseWords(cursor));
+  // The fix of an error writes the whole statement.
+  if (cursor.problems.length > start.problems) cursor.restore({ ...cursor.state(), replacements: start.replacements });
   cursor.endStatement(statement.span);
   return statement;
 }

@@ -293,6 +293,8 @@ export function attributeNamed(name: string, block: BlockSchema, taken?: Readonl
   const free = Object.entries(block.attributes).filter(([word]) => taken?.has(word) !== true);
   // PowerShell puts the unit in the name: MemoryStartupBytes, MemoryGB.
   const word = normalizeWord(name).replace(/(?<=.)(?:bytes|[mgt]b)$/, '');
+  // Only with a model as its value does the `type` of a quorum stand for `model`, and it is then read.
+  if (block === blocks.quorum && word === 'type') return undefined;
   const names = free.map(([attribute]) => attribute);
   const named = findByName(word, names, attributeVocabulary(keywordsOfSchemas.get(block)), attributeSynonyms);
   return named ?? free.find(([, { label }]) => normalizeWord(label) === word)?.[0];

@@ -69,17 +69,6 @@ it.each([
   expectMeant(text, text);
 });
 
-it.each([
-  ['vm DC { host = HV1  memory = 8GB  clustered = false }', 'virtual_machine DC { host = HV1  memory = 8GB }'],
-  ['vm DC { memory = 8GB  ha = yes }', 'group DC { virtual_machine DC { memory = 8GB } }'],
-  [
-    'vm DC { memory = 8GB  preferred_host = HV2 }',
-    'group DC { preferred_owners = [HV2]  virtual_machine DC { memory = 8GB } }',
-  ],
-])('%j keeps its place in the cluster', (typed, meant) => {
-  expectMeant(design({ more: typed }), design({ more: meant }));
-});
-
 // prettier-ignore
 it.each([
   ['expect SQL stopped at 1m', 'expect SQL offline at 1m'],

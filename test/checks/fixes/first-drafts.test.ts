@@ -21,9 +21,6 @@ describe('fixing all', () => {
     ['network X { subnet = ["10.0.0.0/24"] }', 'network X { subnet = "10.0.0.0/24" }'],
     ['role G { ip I { network = LAN } }', 'group G { ip_address I { network = LAN } }'],
     ['network X { used_for = none }', 'network X { role = none }'],
-    ['application A {\n  needs = M1,\n    M2\n}', 'application A {\n  needs = M1 and M2\n}'],
-    ['application A {\n  needs = M1, # first\n    M2\n}', 'application A {\n  needs = M1 and M2 # first\n}'],
-    ['application A {\n  needs = [\n    M1, # first\n    M2\n  ]\n}', 'application A {\n  needs = M1 and M2 # first\n}'],
     ['application A {\n  needs = M1,\n  description = "d"\n}', 'application A {\n  needs = M1\n  description = "d"\n}'],
   ])('makes %j %j', (draft, meant) => {
     expect(fixText(base + draft).text).toBe(base + meant);
@@ -75,6 +72,10 @@ describe('the first fix', () => {
   it.each([
     ['language/syntax', 'application A { needs = M1, M2 }', 'M1, M2', 'M1 and M2'],
     ['language/syntax', 'group G { resource A  resource B  resource R { depends_on = A, B } }', 'A, B', 'A and B'],
+    ['language/syntax', 'application A {\n  needs = M1, # first\n    M2\n}', 'M1, # first\n    M2', 'M1 and M2 # first'],
+    ['language/wrong-type', 'application A {\n  needs = [\n    M1, # first\n    M2\n  ]\n}', '[\n    M1, # first\n    M2\n  ]', 'M1 and M2 # first'],
+    ['language/unknown-block', 'vm V { host = N1  clustered = false }', 'vm V { host = N1  clustered = false }', 'virtual_machine V { host = N1  clustered = false }'],
+    ['language/unknown-block', 'vm V { ram = 1GB }', 'vm V { ram = 1GB }', 'group V { virtual_machine V { ram = 1GB } }'],
     ['language/unknown-block', 'group G { script S }', 'script', 'generic_script'],
     ['language/unknown-block', 'fileserver F { owner = N1 }', 'fileserver F { owner = N1', 'group F { owner = N1  file_server "F File Server"'],
     ['language/unknown-block', 'sql S', 'sql S', 'group S { resource "S SQL Server" { type = "SQL Server" } }'],

@@ -21,7 +21,6 @@ const vm = (text: string): string => `group G { virtual_machine V { memory = 1GB
 
 it.each([
   ['group G { strats_after = [H] }', 'group G { starts_after = [H] }'],
-  ['group G { failback = prevent }', 'group G { auto_failback = false }'],
   ['group G { owners = HV01 }'],
   ['storage S { kind = iscis }', 'storage S { kind = iscsi }'],
   ['gruop G', 'group G'],

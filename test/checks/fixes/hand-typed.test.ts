@@ -206,7 +206,7 @@ describe('what is in the wrong block', () => {
         {},
       ],
       ['csv as a block', { disk: `csv CSV1 { storage = SAN  size = 2TB  ${volume} }` }, {}],
-      ['csv as a block and an attribute', { disk: `csv CSV1 { san = SAN  size = 2TB  shared = yes  ${volume} }` }, {}],
+      ['csv as a block and an attribute', { disk: `csv CSV1 { san = SAN  size = 2TB  csv = yes  ${volume} }` }, {}],
     ]),
   )('%s', (_, typed, meant) => {
     expectMeant(design(typed), design(meant));
@@ -293,7 +293,7 @@ describe('usual words', () => {
         { role: parts.role.replace('virtual_machine SQL {', 'vm SQL { colour = red ') },
         { role: parts.role.replace('SQL { memory', 'SQL { colour = red  memory') },
       ],
-      ['a size without a unit', { more: 'node HV3 { Memory: 256 }' }, { more: 'node HV3 { Memory = 256 }' }],
+      ['a size without a unit', { more: 'node HV3 { Memory: 256 }' }, { more: 'node HV3 { memory = 256 }' }],
     ]),
   )('%s', (_, typed, meant) => {
     expectMeant(design(typed), design(meant));

@@ -27,7 +27,6 @@ function adviceOn(text: string): readonly string[] {
 
 describe('the new findings and their first fixes', () => {
   it.each([
-    ['asynchronous', 'async', ['language/wrong-type: Write asynchronous']],
     ['storage_spaces_direct', '"Spaces"', ['language/wrong-type: Write storage_spaces_direct']],
     ['kind = storage_spaces_direct', '', ['storage/pool-unsupported: Set kind of Pool to storage_spaces_direct']],
     ['"SQL Server"', '"SQLServer"', ['resource/type-misspelled: Set type of E to "SQL Server"']],

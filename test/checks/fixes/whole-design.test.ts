@@ -6,8 +6,8 @@ it('a whole design with the usual mistakes becomes what was meant', () => {
   os = 2022
   witness = \\FS\Witness
 }
-host HV1 { ram = 128 GB }
-host HV2 { ram = 128G }
+Node HV1 { ram = 128 GB }
+Node HV2 { ram = 128G }
 ${parts.networks}
 san SAN { type = iSCSI }
 csv CSV1 {
