@@ -31,7 +31,7 @@ function adviceForLine({ tokens }: ParsedLine): string | undefined {
   const isBareQuorum = first === 'quorum' && (second === undefined || second === 'lost' || timeWords.includes(second));
   if (isBareQuorum || (first === 'no' && second === 'quorum'))
     return "Write 'expect cluster running' if the cluster must keep its quorum, or 'expect cluster stopped' if it loses it.";
-  const lacksService = second === 'outage' && third === undefined;
+  const lacksService = second === 'outage' && (third === undefined || timeWords.includes(third));
   if (first === 'no' && (lacksService || second === 'downtime'))
     return "Write 'expect no outage of NAME' for one service. For all, write 'expect all services serving always' above the first action.";
   return undefined;

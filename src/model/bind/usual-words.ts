@@ -61,6 +61,9 @@ const anyValue = /^/;
 const yes = /^(?:\$?true|yes|on|enabled|1)$/;
 const no = /^(?:\$?false|no|none|off|disabled|0)$/;
 
+/** Addresses, IQNs, figures, yes or no. The name of an element would state a dependency. */
+const namesNoElement = new RegExp(`${yes.source}|${no.source}|^[^a-z]*$|:|iqn\\.`);
+
 /** An empty value is that of a block, which says yes by being there. */
 function yesOr(words: string): RegExp {
   return new RegExp(`${yes.source}|^(?:${words})?$`);
@@ -589,7 +592,7 @@ export const unusedFacts: readonly Words[] = [
   },
   {
     parents: ['cluster', 'guest_cluster'],
-    words: `edition cau clusterawareupdating dns dnsservers ou timezone ntp managementpointnetworktype nostorage
+    words: `edition cau clusterawareupdating ou timezone ntp managementpointnetworktype nostorage
       addevictdelay clusterlog* dumppolicy enabledeventlogs logresourcecontrols messagebufferlength netftipsecenabled
       routehistorylength securitylevel* userdmaforstorage rdma* acceleratednetworking* wprsession*`,
   },
@@ -609,9 +612,14 @@ export const unusedFacts: readonly Words[] = [
   { parents: ['server'], words: 'os operatingsystem version edition cores cpus processors fqdn domain' },
   {
     parents: ['network', 'adapter', 'switch', 'virtual_machine'],
-    words: `vlan* nativevlan trunk mtu jumbo* rdma roce iwarp dcb pfc sriov enableiov vmq rss gateway defaultgateway dns
-      dnsservers dhcp`,
+    words: 'vlan* nativevlan mtu jumbo* rdma roce iwarp dcb pfc sriov enableiov vmq rss dhcp',
   },
+  {
+    parents: ['cluster', 'guest_cluster', 'network', 'adapter', 'switch', 'virtual_machine'],
+    words: 'dns dnsservers gateway defaultgateway trunk',
+    harmless: namesNoElement,
+  },
+  { parents: ['storage'], words: 'target targets', harmless: namesNoElement },
   { parents: ['network'], words: 'latency' },
   { parents: ['adapter'], words: 'mac macaddress port switchport wwn wwpn iqn' },
   { parents: ['switch'], words: 'ports' },
@@ -620,7 +628,7 @@ export const unusedFacts: readonly Words[] = [
   { parents: ['storage', 'disk'], words: 'raid raidlevel', harmless: /^(?:raid.?)?\d+$/ },
   {
     parents: ['storage'],
-    words: `controllers chap portal portals target targets hotspares cachedevicemodel cachepagesizekbytes autoconfig
+    words: `controllers chap portal portals hotspares cachedevicemodel cachepagesizekbytes autoconfig
       poolfriendlyname`,
   },
   {

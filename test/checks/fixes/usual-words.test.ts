@@ -19,7 +19,7 @@ describe('the fixes give what was meant', () => {
   it.each([
     ['network N { vlan = 10  role = none }', 'network N { /* vlan = 10 */  role = none }'],
     ['network N {\n  role = none\n  mtu = 9000 # jumbo\n}', 'network N {\n  role = none\n  # mtu = 9000 # jumbo\n}'],
-    ['network N { role = none  gateway = "*/" }', 'network N { role = none  # gateway = "*/"\n }'],
+    ['network N { role = none  serial = "*/" }', 'network N { role = none  # serial = "*/"\n }'],
     ['link WAN {\n  latency = 2ms\n}', '# link WAN {\n#   latency = 2ms\n# }'],
     ['storage S { mpio = true }', 'storage S { /* mpio = true */ }'],
     ['storage S { kind = iscsi  chap_secret = "x" }', 'storage S { kind = iscsi }'],

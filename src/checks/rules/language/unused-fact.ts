@@ -20,6 +20,8 @@ function unusedFactsIn(declaration: Declaration, items: readonly Item[], parent:
     if (item.kind === 'block' && mayContain(parent, item.keyword.text))
       return unusedFactsIn(declaration, item.items, item.keyword.text);
     if (item.kind !== 'block' && item.kind !== 'attribute') return [];
+    // language/not-inherited reports the attributes of these blocks.
+    if (item.kind === 'attribute' && (parent === 'defaults' || parent === 'include')) return [];
     return isUnusedFact(item, parent) ? [hintAt(declaration, item)] : [];
   });
 }
