@@ -19,7 +19,7 @@ import { readDesigns } from '../io/design-folders';
 import { checkSource, importHint, type LoadedDesign } from '../io/read';
 import { version } from '../version';
 import { annotatedDiagnosticLines, countsLine, describePart, diagnosticLines } from './diagnostics';
-import { countWritingHints, isWritingHint } from './writing-hints';
+import { countWritingHints, isAboutWriting, isWritingHint } from './writing-hints';
 
 /** Adds the findings that need simulations to those of each file. */
 export function withSimulationFindings(loaded: LoadedDesign): LoadedDesign {
@@ -29,12 +29,18 @@ export function withSimulationFindings(loaded: LoadedDesign): LoadedDesign {
   return { ...loaded, files: diagnosticsOf(design.documents, withLaterFindings(findings, simulated)) };
 }
 
-/** Counts the findings that `hacluster fix` corrects. It tries the fixes, because that command skips those that do not work. */
+/** Counts the findings that `hacluster fix` corrects. The fixes for the way of writing always work. */
 function countFixable({ design, findings }: LoadedDesign): number {
   const fixable = findings.filter(({ fixes }) => fixes.some(({ preferred, snippet }) => preferred && !snippet));
+  const others = fixable.filter(({ code }) => !isAboutWriting(code));
+  return fixable.length - others.length + countWorkingFixes(design, others);
+}
+
+/** Tries the fixes, because `hacluster fix` skips those that do not work. */
+function countWorkingFixes(design: LoadedDesign['design'], fixable: readonly Finding[]): number {
   if (fixable.length === 0) return 0;
   const keyOf = ({ code, message }: Finding): string => `${code} ${message}`;
-  const fixed = fixAll(design.documents);
+  const fixed = fixAll(design.documents, (code) => !isAboutWriting(code));
   if (fixed.applied.length === 0) return 0;
   const left = groupBy(fixed.findings, keyOf);
   return sumBy([...groupBy(fixable, keyOf)], ([key, same]) => Math.max(0, same.length - (left.get(key)?.length ?? 0)));
