@@ -1,5 +1,6 @@
 // Hovers, renaming, a pasted role and simulated findings in the text editor.
-import { applyFix, goTo, line, openFile, squiggles } from './driver/editor.mjs';
+import assert from 'node:assert/strict';
+import { applyFix, focusEditor, goTo, line, openFile, problems, squiggles } from './driver/editor.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
@@ -41,12 +42,15 @@ describe('editing the text', () => {
 
   it('keeps a simulated finding while the design cannot be simulated', async () => {
     const { page } = window();
-    await squiggles(page, 'info').first().waitFor();
+    const hasSinglePoint = (found) => found.some((message) => message.includes('single point of failure'));
+    await until('the simulated finding', () => problems(page), hasSinglePoint);
+    await focusEditor(page, 'edit.hacluster');
     await page.keyboard.press('Control+End');
     await page.keyboard.insertText('?');
     await squiggles(page, 'error').first().waitFor();
     await screenshot(page, 'outdated findings');
-    await squiggles(page, 'info').first().waitFor();
+    assert.ok(hasSinglePoint(await problems(page)));
+    await focusEditor(page, 'edit.hacluster');
     await page.keyboard.press('Backspace');
     await squiggles(page, 'error').first().waitFor({ state: 'detached' });
   });

@@ -12,6 +12,9 @@ import { changesInLines, type Replacement } from '../lsp/edits';
 /** Searching a larger edit for its unchanged lines would delay the keystroke. */
 const maxComparedLines = 200;
 
+/** For the same reason, the findings in edited declarations are dropped if there are more of these. */
+const maxComparedDeclarations = 200;
+
 /** Returns the declarations that only the older files have, and those that only the newer files have. */
 function editedDeclarations(
   before: readonly Document[],
@@ -68,6 +71,7 @@ function placeFollower(before: readonly Document[], after: readonly Document[]):
   return (place) => {
     const oldStart = removedStarts.get(place.declaration);
     if (oldStart === undefined) return place;
+    if (removed.length > maxComparedDeclarations) return undefined;
     const span = spanAfter({ start: oldStart + place.span.start, end: oldStart + place.span.end }, replacements());
     if (!span) return undefined;
     const index = lastNotAfter(addedStarts, span.start);
@@ -88,7 +92,10 @@ export function outdatedFindings(
 ): readonly Finding[] {
   if (findings.length === 0) return findings;
   const follow = placeFollower(before, after);
+  const staysInPlace = ({ place }: { readonly place: Place }): boolean => follow(place) === place;
   return findings.flatMap((finding) => {
+    const hasFixes = finding.fixes.length > 0 || finding.cause !== undefined;
+    if (!hasFixes && staysInPlace(finding) && finding.related.every(staysInPlace)) return finding;
     const place = follow(finding.place);
     if (!place) return [];
     const related = finding.related.flatMap((other) => {
