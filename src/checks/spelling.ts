@@ -39,24 +39,30 @@ function standardSpellingOf(declaration: Declaration): Edit {
   return { place: { declaration, span }, newText: standardText(declaration, span) };
 }
 
+function hasSpellings({ spellings }: Declaration): boolean {
+  return spellings.length > 0;
+}
+
 /** The edits are only made when they are read. */
-function hintForAll(first: Finding, declarations: readonly Declaration[], count: number): Finding {
+function hintForAll(first: Finding, { declarations, spellingCount }: Document): Finding {
   const fix = {
-    title: `Write all ${formatNumber(count)} statements in the standard spelling`,
+    title: `Write all ${formatNumber(spellingCount)} statements in the standard spelling`,
     preferred: true,
     get edits() {
-      return declarations.map(standardSpellingOf);
+      return declarations.filter(hasSpellings).map(standardSpellingOf);
     },
   };
-  const message = `${first.message} ${formatNumber(count - 1)} more statements in this file have another spelling.`;
-  return { ...first, message, fixes: [fix] };
+  const others = `${formatNumber(spellingCount - 1)} more statements in this file have another spelling.`;
+  return { ...first, message: `${first.message} ${others}`, fixes: [fix] };
 }
 
 /** Returns the hints of a file. */
 export const spellingHints = memoize((document: Document): readonly Finding[] => {
-  const declarations = document.declarations.filter(({ spellings }) => spellings.length > 0);
-  const count = declarations.reduce((sum, { spellings }) => sum + spellings.length, 0);
-  if (count <= maxHints) return declarations.flatMap((declaration) => hintsIn(declaration));
-  const [first] = declarations.slice(0, 1).flatMap((declaration) => hintsIn(declaration));
-  return first ? [hintForAll(first, declarations, count)] : [];
+  const { declarations, spellingCount } = document;
+  if (spellingCount === 0) return [];
+  if (spellingCount <= maxHints)
+    return declarations.filter(hasSpellings).flatMap((declaration) => hintsIn(declaration));
+  const declaration = declarations.find(hasSpellings);
+  const first = declaration && hintsIn(declaration)[0];
+  return first ? [hintForAll(first, document)] : [];
 });

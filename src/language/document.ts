@@ -1,6 +1,6 @@
 /** A file as a list of declarations. After an edit, only the declarations that it touches are parsed again. */
 
-import { indexInList, spliced } from '../util/arrays';
+import { indexInList, spliced, sumBy } from '../util/arrays';
 import type { Declaration, Place } from './declaration';
 import { binaryDeclaration, isBinary, withEncodingProblem } from './file-problems';
 import { parseDeclaration } from './parser/parse';
@@ -26,6 +26,8 @@ export interface Document {
   /** Length in UTF-16 code units. */
   readonly length: number;
   readonly lineCount: number;
+  /** Number of statements that do not have the standard spelling. */
+  readonly spellingCount: number;
   /** Returns the document after replacing the text in `range`, which is limited to the text. */
   change(range: Range, newText: string): Document;
   /** Returns the complete text. This creates a copy, so do not use it for each keystroke. */
@@ -52,13 +54,19 @@ export function createDocument(file: string, text: string, isLegacy = false): Do
     openComment: split.openComment,
     covered: [],
     hasPieces: declarations.some(mayBePiece),
+    spellingCount: countSpellings(declarations),
   });
+}
+
+function countSpellings(declarations: readonly Declaration[]): number {
+  return sumBy(declarations, ({ spellings }) => spellings.length);
 }
 
 /** What the next edit needs to know about the whole text. */
 interface TextState {
   /** Whether a declaration can be only a piece of a block. */
   readonly hasPieces: boolean;
+  readonly spellingCount: number;
   /** Whether a block comment is not closed. */
   readonly openComment: boolean;
   /** Declarations that are inside a comment since an earlier edit. They are reused if the comment is removed again. */
@@ -72,6 +80,7 @@ function createBinary(file: string, text: string): Document {
     openComment: false,
     covered: [],
     hasPieces: false,
+    spellingCount: 0,
   });
   const change: Document['change'] = ({ start, end }, newText) =>
     createDocument(file, text.slice(0, document.offsetAt(start)) + newText + text.slice(document.offsetAt(end)));
@@ -139,6 +148,7 @@ function assemble(
     declarations,
     length,
     lineCount,
+    spellingCount: state.spellingCount,
     text: () => declarations.map((declaration) => declaration.text).join(''),
     positionAt: (offset) => {
       const clipped = Math.min(Math.max(0, offset), length);
@@ -184,7 +194,7 @@ function lineEnd(text: string, nextStart: number): number {
 function replace(
   document: Document,
   starts: DeclarationStarts,
-  { openComment, covered, hasPieces }: TextState,
+  { openComment, covered, hasPieces, spellingCount }: TextState,
   start: number,
   end: number,
   newText: string,
@@ -217,6 +227,8 @@ function replace(
   const whole = mayJoin ? joinUnindented(joined, (text) => parseDeclaration(file, text)) : joined;
   const state = {
     hasPieces: mayJoin && whole.some(mayBePiece),
+    spellingCount:
+      whole === joined ? spellingCount - countSpellings(part.known) + countSpellings(fresh) : countSpellings(whole),
     openComment: split.openComment,
     covered: coveredAfter(covered, part.known, fresh, end - start),
   };

@@ -86,6 +86,13 @@ describe('another spelling is read, and its fix writes the standard one', () => 
     ]);
   });
 
+  it('follows the statements through edits', () => {
+    const document = documentOf('node A { ram = 1GB }\nnode B\nnode C\nnode D { ram = 1GB }\n');
+    const firstLine = { start: { line: 0, character: 0 }, end: { line: 1, character: 0 } };
+    expect(document.change(firstLine, '').spellingCount).toBe(1);
+    expect(document.change(firstLine, 'Node A { ram = 1GB }\n').spellingCount).toBe(3);
+  });
+
   it('gives a large file one hint for all', () => {
     const nodes = (statement: string): string =>
       Array.from({ length: 501 }, (_, index) => `node N${index} { ${statement} }\n`).join('');

@@ -2,6 +2,7 @@
 import { editedDocument } from '../../checks/fix';
 import { scenarioAt } from '../../checks/queries/syntax';
 import type { Declaration, Fix } from '../../language/declaration';
+import { standardText } from '../../language/spelling/edits';
 import type { Block } from '../../language/tree';
 import type { Design } from '../../model/design';
 import { distinct, groupBy, present } from '../../util/arrays';
@@ -14,8 +15,7 @@ import { aloneAndTogether, type Remedy, remedyCosts } from '../fixes/remedy';
 
 interface WrittenBlock {
   readonly block: Block;
-  /** The text of its declaration. */
-  readonly text: string;
+  readonly declaration: Declaration;
 }
 
 interface Change {
@@ -28,16 +28,15 @@ interface Change {
   readonly isRemoved: boolean;
 }
 
-function valuesOf({ block, text }: WrittenBlock): ReadonlyMap<string, string | undefined> {
+function valuesOf({ block, declaration }: WrittenBlock): ReadonlyMap<string, string | undefined> {
   const values = new Map([['label', block.label?.text]]);
   for (const item of block.items)
-    if (item.kind === 'attribute' && item.value)
-      values.set(item.name.text, text.slice(item.value.span.start, item.value.span.end));
+    if (item.kind === 'attribute' && item.value) values.set(item.name.text, standardText(declaration, item.value.span));
   return values;
 }
 
-function innerBlocksOf({ block, text }: WrittenBlock): readonly WrittenBlock[] {
-  return block.items.flatMap((item) => (item.kind === 'block' ? { block: item, text } : []));
+function innerBlocksOf({ block, declaration }: WrittenBlock): readonly WrittenBlock[] {
+  return block.items.flatMap((item) => (item.kind === 'block' ? { block: item, declaration } : []));
 }
 
 /** Pairs the blocks of each keyword in their order, and lists how they differ. */
@@ -68,7 +67,7 @@ function blocksOnlyIn(declarations: readonly Declaration[], others: readonly Dec
   const shared = new Set(others);
   return declarations
     .filter((declaration) => !shared.has(declaration))
-    .flatMap(({ blocks, text }) => blocks.map((block) => ({ block, text })));
+    .flatMap((declaration) => declaration.blocks.map((block) => ({ block, declaration })));
 }
 
 const prices = new Map<string, AttributePrice>(Object.entries(attributePrices));

@@ -3,6 +3,7 @@
 import type { Declaration, Edit, Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import { endOfLine, type Span } from '../../language/span';
+import { standardText } from '../../language/spelling/edits';
 import { writeName } from '../../language/tokens';
 import type { Block } from '../../language/tree';
 import {
@@ -107,7 +108,7 @@ export function splitGroup(group: BlockAt, name: string, blocks: readonly Block[
   const lineBreak = lineBreakOf(declaration);
   const outer = indentationOf(text, block.span.start);
   const attributes = block.items.flatMap((item) =>
-    item.kind === 'attribute' ? [deeperIndentation(outer) + text.slice(item.span.start, item.span.end)] : [],
+    item.kind === 'attribute' ? [deeperIndentation(outer) + standardText(declaration, item.span)] : [],
   );
   const moved = lines.flatMap((one) => (one ? [one] : []));
   const from = innerIndentation(group);

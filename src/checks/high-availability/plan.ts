@@ -2,6 +2,7 @@
 
 import type { Edit } from '../../language/declaration';
 import { endOfLine, type Span } from '../../language/span';
+import { standardText } from '../../language/spelling/edits';
 import { writeName, writeString } from '../../language/tokens';
 import type { Attribute } from '../../language/tree';
 import { suggestRoleSetting } from '../../model/bind/suggestions';
@@ -122,7 +123,8 @@ function newGroup(
     `group ${writeName(name)} {`,
     ...(owner ? [`${indentation}owner = ${writeName(owner.name)}`] : []),
     ...[...settings].map(
-      ([setting, item]) => indentation + setting + declaration.text.slice(item.name.span.end, item.span.end),
+      ([setting, item]) =>
+        indentation + setting + standardText(declaration, { start: item.name.span.end, end: item.span.end }),
     ),
     ...(disks.every((disk) => implied.has(disk)) ? [] : disks).map(
       (disk) => `${indentation}${diskResourceKeyword(design.cluster, disk)} ${writeName(disk.name)}`,

@@ -29,7 +29,7 @@ export function parseRespelledAttribute(cursor: Cursor, parent: string | undefin
   const key = schema.keyed === undefined ? undefined : cursor.peek();
   const { item, bareList } = parseAfterName(cursor, parent, { span, text, quoted: false }, false, key);
   const isSameWord = spellingKey(cursor.text.slice(span.start, span.end)) === spellingKey(text);
-  if (!isSameWord && !(item.value && hasTypeOf(schema, item.value))) {
+  if (!isSameWord && item.value && !hasTypeOf(schema, item.value)) {
     cursor.restore(start);
     return undefined;
   }

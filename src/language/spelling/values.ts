@@ -174,7 +174,7 @@ function readList(schema: AttributeSchema, source: string, value: Value): Standa
   if (value.kind !== 'list' && !isOnlyItem(schema, source, value)) return undefined;
   const list: ListValue = value.kind === 'list' ? value : { kind: 'list', span: value.span, items: [value] };
   const lacksBrackets = isBareList(list);
-  if (!lacksBrackets && source[list.span.start] !== '[') return undefined;
+  if (!lacksBrackets && (schema.type === 'references' || source[list.span.start] !== '[')) return undefined;
   const read = list.items.map((item) => readItem(schema, source, item));
   const replacements = read.filter((item) => item !== undefined).map(replacementFor);
   if (!lacksBrackets && replacements.length === 0) return undefined;

@@ -181,7 +181,6 @@ const secondMeanings: Synonyms = {
   storage: ['disks'],
   disk: ['shared'],
   replica: ['delay'],
-  group: ['application', 'app'],
   virtual_machine: ['stopaction'],
   cluster: ['responsetime'],
   backup: ['speed', 'throughput'],

@@ -87,7 +87,7 @@ describe.each(Object.entries(rows))('%s', (code, designs) => {
 });
 
 it.each([
-  ['needs = DB and WEB1', shop('application A { depends_on = [DB, WEB1] }')],
+  ['needs = DB and WEB1', shop('application A { depends_on = DB and WEB1 }')],
   ['destination = NAS  interval = 5m', shop('replication R { target = NAS  frequency = 5m }')],
   ['restore_speed = 1600Mbps }', shop('backup B { destination = NAS  restore_speed = 200MB/s }')],
   ['restore_speed = 12Gbps }', shop('backup B { destination = NAS  restore_speed = 1.5 GB/s }')],

@@ -137,7 +137,7 @@ describe('every encoding that editors and PowerShell write', () => {
     const stdin = encode(western);
     expect((await run(['format', file])).stdout).toBe(western + fault);
     expect((await run(['format', '-'], stdin)).stdout).toBe(western);
-    expect(await run(['fix', file, '--rule', 'language/wrong-type', '--write'])).toMatchObject({
+    expect(await run(['fix', file, '--rule', 'language/spelling', '--write'])).toMatchObject({
       status: 0,
       stderr: '',
     });
