@@ -105,7 +105,8 @@ function acceptAnySpelling(cursor: Cursor, name: string, value: Value): void {
   if (!('text' in value)) return;
   const written = cursor.text.slice(value.span.start, value.span.end);
   const isQuantity = value.kind === 'number' && /^[\d.]+\s+[a-z]+$/i.test(written);
-  const isText = value.kind === 'string' && written === value.text && !(namesWitness.test(name) && / /.test(written));
+  const isText =
+    value.kind === 'string' && written === value.text && !(namesWitness.test(name) && written.includes(' '));
   if (isQuantity || isText || /^\$(?:true|false)$/i.test(written)) cursor.accept(value.span);
 }
 

@@ -14,7 +14,8 @@ function overlaps(first: Span, second: Span): boolean {
 
 /** An insertion at the end of a statement begins the next one, unless its comma continues a list. */
 function touches({ place: { span }, newText }: Edit, { statement, bareList }: Spelling): boolean {
-  return overlaps(span, statement) || (span.start === bareList?.end && span.end === span.start && newText[0] === ',');
+  const isAfterList = span.start === bareList?.end && span.end === span.start;
+  return overlaps(span, statement) || (isAfterList && newText.startsWith(','));
 }
 
 /** A list of one item has the span of that item, so only the new text tells which of them is replaced. */

@@ -46,7 +46,7 @@ const otherAttributes: OtherWords = {
   possible_owners: 'possibleowner possiblehost possiblehosts possiblenode possiblenodes',
   auto_failback: 'failback allowfailback',
   anti_affinity_class_names: 'antiaffinityclassname',
-  depends_on: 'dependency',
+  depends_on: 'dependency dependencyexpression',
   address: 'ip ipaddress',
   computer_name: 'dnsname',
   subnet: 'cidr',
@@ -60,16 +60,18 @@ const otherValues: OtherWords = {
   'auto_failback.false': 'prevent preventfailback',
   'thin.true': 'thin',
   'thin.false': 'fixed',
+  'rack_aware.true': 'storagerack',
+  'rack_aware.false': 'storagescaleunit',
   high: '3000',
   medium: '2000',
   low: '1000',
   no_auto_start: '0',
   'role.none': '0',
-  'role.cluster': '1 clusteronly',
-  'role.client': '2 clientonly',
-  cluster_and_client: '3 clientandcluster',
-  'state.offline': '0',
-  'state.online': '1',
+  'role.cluster': '1 clusteronly internaluse',
+  'role.client': '2 clientonly clientaccess',
+  cluster_and_client: '3 clientandcluster internalandclient',
+  'state.offline': '0 false',
+  'state.online': '1 true',
   'restart_action.none': '0 dontrestart clusterresourcedontrestart',
   restart: '1 restartnonotify clusterresourcerestartnonotify',
   restart_and_fail_over: '2 restartnotify clusterresourcerestartnotify',
@@ -81,7 +83,7 @@ const otherValues: OtherWords = {
   turn_off: '0',
   save: '1 savestate',
   shut_down: '2',
-  shut_down_forced: '3',
+  shut_down_forced: '3 forceshutdown',
   'shutdown_action.offline': '0',
   failed: '1',
   'virtual_tpm.off': 'false no disabled',
@@ -99,9 +101,6 @@ const otherValues: OtherWords = {
 };
 
 const otherStatementWords: OtherWords = { group: 'role', virtual_machine: 'vm' };
-
-/** Windows properties that also mean something else. */
-const ambiguousProperties: readonly string[] = ['Name', 'Credential'];
 
 /** `FailoverThreshold`, `failover-threshold` and `failover_threshold` have the same key. `-1` keeps its sign. */
 export function spellingKey(word: string): string {
@@ -127,10 +126,10 @@ function vocabularyOf(
   ]);
 }
 
-/** A property can list several names, explain one in parentheses, or be a cmdlet. */
+/** A property can list several names, explain one in parentheses, or be a cmdlet. A `Credential` is an account, not true or false. */
 function namesOfProperty(property: string | undefined): readonly string[] {
   const names = property?.replace(/ \(.*/, '').split(', ') ?? [];
-  return names.filter((name) => !name.includes('-') && !ambiguousProperties.includes(name));
+  return names.filter((name) => !name.includes('-') && name !== 'Credential');
 }
 
 function namesOfRelease(word: string): readonly string[] {

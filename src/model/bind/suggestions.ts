@@ -116,7 +116,6 @@ const attributeSynonyms: Synonyms = {
   priority: ['startuppriority', 'startpriority'],
   owner: ['host', 'node', 'primary', 'primaryreplica', 'primarynode', 'activenode'],
   host: ['node', 'computername'],
-  computer_name: ['name'],
   local_account: ['credential'],
   failover_threshold: ['maxfailures', 'maximumfailures', 'maxfailovers', 'maximumfailovers'],
   nodes: ['hosts'],
