@@ -25,8 +25,9 @@ const otherKeywords: OtherWords = {
 };
 
 const otherAttributes: OtherWords = {
-  'node.memory': 'ram mem totalmemory memorycapacity',
-  'virtual_machine.memory': 'ram mem startupmemory startupram memorystartupbytes',
+  memory: 'ram mem',
+  'node.memory': 'totalmemory memorycapacity',
+  'virtual_machine.memory': 'startupmemory startupram memorystartupbytes',
   minimum_memory: 'minmemory minram minimumram memoryminimumbytes',
   maximum_memory: 'maxmemory maxram maximumram memorymaximumbytes',
   'node.processors': 'logicalprocessors logicalprocessorcount',

@@ -86,19 +86,8 @@ const specialBlocks: readonly SpecialBlock[] = [
 ];
 
 const attributeSynonyms: Synonyms = {
-  memory: ['ram', 'mem', 'startupmemory', 'startupram', 'totalmemory', 'memorycapacity'],
   memory_reserve: ['reserve', 'reservedmemory', 'hostreserve'],
-  processors: [
-    'cpu',
-    'cpus',
-    'vcpu',
-    'vcpus',
-    'cores',
-    'cpucount',
-    'numcpu',
-    'processorcount',
-    'logicalprocessorcount',
-  ],
+  processors: ['cpu', 'cpus', 'vcpu', 'vcpus', 'cores', 'cpucount', 'numcpu', 'processorcount'],
   cores: ['numberofcores'],
   processor_vendor: ['cpuvendor'],
   processor_generation: ['cpumodel', 'cpugeneration', 'processormodel'],
