@@ -3,7 +3,7 @@
 import type { Declaration, Edit, Finding, Spelling } from '../language/declaration';
 import type { Document } from '../language/document';
 import { respelled, standardText } from '../language/spelling/edits';
-import { memoize } from '../util/memoize';
+import { lazy, memoize } from '../util/memoize';
 import { formatNumber } from '../util/text';
 
 export const spellingCode = 'language/spelling';
@@ -33,11 +33,11 @@ const hintsIn = memoize((declaration: Declaration) =>
   declaration.spellings.map((spelling) => hintFor(declaration, spelling)),
 );
 
-function standardSpellingOf(declaration: Declaration): Edit {
+const standardSpellingOf = memoize((declaration: Declaration): Edit => {
   const { spellings } = declaration;
   const span = { start: spellings[0]?.statement.start ?? 0, end: spellings.at(-1)?.statement.end ?? 0 };
   return { place: { declaration, span }, newText: standardText(declaration, span) };
-}
+});
 
 function hasSpellings({ spellings }: Declaration): boolean {
   return spellings.length > 0;
@@ -45,11 +45,12 @@ function hasSpellings({ spellings }: Declaration): boolean {
 
 /** The edits are only made when they are read. */
 function hintForAll(first: Finding, { declarations, spellingCount }: Document): Finding {
+  const edits = lazy(() => declarations.filter(hasSpellings).map((declaration) => standardSpellingOf(declaration)));
   const fix = {
     title: `Write all ${formatNumber(spellingCount)} statements in the standard spelling`,
     preferred: true,
     get edits() {
-      return declarations.filter(hasSpellings).map(standardSpellingOf);
+      return edits();
     },
   };
   const others = `${formatNumber(spellingCount - 1)} more statements in this file have another spelling.`;

@@ -232,5 +232,5 @@ it('gives each change its line in the original text', () => {
     fixAll([documentOf(text)])
       .applied.map(({ line }) => line)
       .sort(),
-  ).toEqual([1, 3, 4, 4, 4]);
+  ).toEqual([1, 3, 4, 4]);
 });

@@ -167,7 +167,7 @@ describe('the cells of the table', () => {
   });
 
   it('have the findings of their values', () => {
-    const design = designOf(fourMachines.replace('8GB', '8GiB'));
+    const design = designOf(fourMachines.replace('8GB', '[8GB]'));
     expect(
       presentCellFindings(design, checkDesign(design), {}).filter(({ severity }) => severity === 'error'),
     ).toMatchObject([{ element: 'resource:WEB10', column: 'memory', fixes: ['Write 8GB'] }]);

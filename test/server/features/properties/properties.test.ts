@@ -98,7 +98,7 @@ describe('the form of a selection', () => {
   });
 
   it('shows a finding at its field, and applies its fix', async () => {
-    const user = await FormUser.open(small.replace('processors = 16', 'memory_reserve = 4GiB'));
+    const user = await FormUser.open(small.replace('processors = 16', 'memory_reserve = [4GB]'));
     const [finding] = (await user.select(['node:B']).field('node.memory_reserve'))?.findings ?? [];
     expect(finding).toMatchObject({ severity: 'error', fixes: ['Write 4GB'] });
     await user.change({ type: 'fix', message: finding?.message ?? '', title: 'Write 4GB' });
