@@ -133,7 +133,7 @@ interface DesignSearch {
 }
 
 /** Designs without this keyword include no other files. */
-const mayInclude = /\binclude\b/;
+const mayInclude = /\binclude\b/i;
 
 /** Number of files to read at the same time. */
 const atOnce = 8;

@@ -26,6 +26,14 @@ function afterChoosing(source: string, label: string): string {
   );
 }
 
+it.each([
+  ['role G { vm V { RAM = 1GB  ¦ } }', 'group G { virtual_machine V { memory = 1GB  ¦ } }'],
+  ['Role G { Priority = ¦ }', 'group G { priority = ¦ }'],
+  ['node A\nnode B\nrole G { OwnerNode = ¦ }', 'node A\nnode B\ngroup G { owner = ¦ }'],
+])('%j gets the proposals of the standard spelling', (written, standard) => {
+  expect(labelsAt(written)).toEqual(labelsAt(standard));
+});
+
 describe('proposals that the release of the design does not support', () => {
   it.each([
     ['attributes', 'group G { ¦ }', 'priority', 'not in 2008, came with 2012'],

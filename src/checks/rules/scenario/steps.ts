@@ -2,6 +2,7 @@
 
 import type { Place } from '../../../language/declaration';
 import { isDriveAction, subjectKinds } from '../../../language/schema/actions';
+import { standardText } from '../../../language/spelling/edits';
 import type { ActionPhrase, ExpectStatement, ExpectTerm, NumberValue, SubjectPhrase } from '../../../language/tree';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
@@ -65,7 +66,7 @@ function withTimes(scenario: Scenario): TimedScenario {
     if (!time || timeMs === undefined || !action) continue;
     const { span } = action;
     const key = action.arguments[0]?.words[0]?.text.toLowerCase();
-    const text = declaration.text.slice(span.start, span.end);
+    const text = standardText(declaration, span);
     steps.push({ timeMs, time, action, key, text, place: { declaration, span } });
   }
   return { scenario, steps: steps.sort((one, other) => one.timeMs - other.timeMs), expectations };

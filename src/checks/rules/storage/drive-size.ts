@@ -1,4 +1,5 @@
 /** Finds drive sizes that were copied from a label. Labels count in powers of 1000, and designs in powers of 1024. */
+import { standardText } from '../../../language/spelling/edits';
 import { blocksIn } from '../../../model/bind/element';
 import { attributeIn, type BlockAt } from '../../edits/text';
 import { sizeBehindLabel } from '../../queries/drive-labels';
@@ -17,7 +18,7 @@ export const driveSize: DeclarationRule = {
 
 function copiedLabel({ block, declaration }: BlockAt): readonly Found[] {
   const span = attributeIn(block, 'drive_size')?.value?.span;
-  const written = span ? declaration.text.slice(span.start, span.end) : '';
+  const written = span ? standardText(declaration, span) : '';
   const actual = sizeBehindLabel(written);
   if (!span || actual === undefined) return [];
   const place = { declaration, span };

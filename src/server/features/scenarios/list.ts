@@ -2,6 +2,7 @@
 
 import type { Declaration } from '../../../language/declaration';
 import { createDocument, type Document } from '../../../language/document';
+import { standardText } from '../../../language/spelling/edits';
 import type { Block, ExpectStatement } from '../../../language/tree';
 import type { ListedExpectation, ListedFile, ListedScenario } from '../../../protocol/scenarios';
 import { fileKeyOf } from '../../../util/file-key';
@@ -18,7 +19,7 @@ interface ScenarioList {
 }
 
 /** Files without this keyword have no scenarios and need not be parsed. */
-const mayHaveScenarios = /\bscenario\b/;
+const mayHaveScenarios = /\bscenario\b/i;
 
 /** Number of files to read at the same time. */
 const atOnce = 8;
@@ -68,7 +69,7 @@ const keyword = /^expect\s+/;
 
 function expectationOf(document: Document, declaration: Declaration, { span }: ExpectStatement): ListedExpectation[] {
   const range = document.rangeOf({ declaration, span });
-  const text = declaration.text.slice(span.start, span.end).trim().replace(keyword, '');
+  const text = standardText(declaration, span).trim().replace(keyword, '');
   return range ? [{ text, range }] : [];
 }
 

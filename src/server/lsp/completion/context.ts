@@ -4,6 +4,12 @@ import type { DocumentSpot } from '../../../language/document';
 import { lex } from '../../../language/lexer';
 import { blockSchema, keyedAttributes } from '../../../language/schema/schema';
 import type { Span } from '../../../language/span';
+import {
+  attributeVocabulary,
+  blockVocabulary,
+  spellingKey,
+  type Vocabulary,
+} from '../../../language/spelling/vocabulary';
 import type { Token } from '../../../language/tokens';
 
 /** A block that is open at the cursor. */
@@ -48,12 +54,19 @@ function frameOf(keyword: string | undefined, label: string | undefined): OpenBl
   return { keyword, label, given: new Set(), blocks: new Set() };
 }
 
+/** Completion reads tokens, which still have the spelling of the text. */
+function standardWord(vocabulary: Vocabulary, word: string): string {
+  return vocabulary.get(spellingKey(word)) ?? word;
+}
+
 /** Returns the block whose `{` is at `index`. */
-function opened(tokens: readonly Token[], index: number): OpenBlock {
+function opened(tokens: readonly Token[], index: number, parent: string | undefined): OpenBlock {
   const last = tokens[index - 1];
   const before = tokens[index - 2];
-  const hasLabel = before?.kind === 'name' && last?.startsLine === false && blockSchema(before.text) !== undefined;
-  return hasLabel ? frameOf(before.text, last.text) : frameOf(last?.text, undefined);
+  const keywordOf = ({ text }: Token): string => standardWord(blockVocabulary(parent), text);
+  const hasLabel =
+    before?.kind === 'name' && last?.startsLine === false && blockSchema(keywordOf(before)) !== undefined;
+  return hasLabel ? frameOf(keywordOf(before), last.text) : frameOf(last && keywordOf(last), undefined);
 }
 
 /** Returns the blocks that are open at `offset`, with their contents. The token `typed` is ignored. */
@@ -65,13 +78,14 @@ function framesAt(tokens: readonly Token[], offset: number, typed: Token | undef
     const innermost = stack.at(-1);
     const before = tokens[index - 1];
     if (token.kind === '{') {
-      const frame = opened(tokens, index);
+      const frame = opened(tokens, index, innermost?.keyword);
       if (frame.keyword !== undefined) innermost?.blocks.add(frame.keyword);
       stack.push(frame);
     } else if (token.kind === '}' && stack.length > 1) {
       stack.pop();
       if (here && innermost === here.at(-1)) return here;
-    } else if (token.kind === '=' && before && before !== typed) innermost?.given.add(before.text);
+    } else if (token.kind === '=' && before && before !== typed)
+      innermost?.given.add(standardWord(attributeVocabulary(innermost.keyword), before.text));
   }
   return here ?? stack;
 }
@@ -187,7 +201,11 @@ function expectedAfter(
     const equals = equalsBefore(before, before.length);
     const attribute = equals === undefined ? undefined : attributeBefore(before, equals);
     if (equals === undefined || attribute === undefined) return undefined;
-    return { kind: 'value', attribute, listed: listedIn(before, behind, equals) };
+    return {
+      kind: 'value',
+      attribute: standardWord(attributeVocabulary(frame?.keyword), attribute),
+      listed: listedIn(before, behind, equals),
+    };
   }
   const equals = equalsBefore(before, before.length);
   if (equals !== undefined && isOpenList(before.slice(equals))) return undefined;
