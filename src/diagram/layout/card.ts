@@ -263,7 +263,7 @@ function layOutTitle(card: Card, width: number, reserved: number): CardText {
     ...(isBelow ? wrapText(detail, available, detailStyle) : []).map((text) => ({
       ...detailStyle,
       // The end of a line separates two details already.
-      text: text.replace(/ · $/, ' '),
+      text: text.replace(/ · $/, ' ').replace(/^· /, ''),
       isDetail: true,
     })),
   ];

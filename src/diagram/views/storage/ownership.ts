@@ -155,7 +155,9 @@ export class Ownership {
 
   /** Returns the roles that use any of some locations, each once. */
   usersOfAll(keys: readonly string[]): readonly Role[] {
-    return itemsAt(this.roles, [...new Set(keys.flatMap((key) => this.#use.users.get(key) ?? []))]);
+    const indexes = new Set<number>();
+    for (const key of keys) for (const index of this.#use.users.get(key) ?? []) indexes.add(index);
+    return itemsAt(this.roles, [...indexes]);
   }
 
   /** Returns the role that a disk belongs to. */

@@ -33,8 +33,8 @@ function entriesOf(row: StorageRow, matrix: Matrix): readonly Entry[] {
   const entries: Entry[] = [];
   const withoutCell: Role[] = [];
   for (const role of row.users) {
-    if (named.has(role)) entries.push(single(role));
-    else if (!nodes.has(role.node)) withoutCell.push(role);
+    if (named.size > 0 && named.has(role)) entries.push(single(role));
+    else if (!columns || !nodes.has(role.node)) withoutCell.push(role);
   }
   const keyOf = (role: Role): string => signsKeyOf(role, input);
   const merged = mergeAlike(withoutCell, input, { scope: `roles:${row.id}`, over: 0, keyOf });
