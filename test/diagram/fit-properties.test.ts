@@ -76,7 +76,7 @@ async function problemsOf(
   const mayHaveErrors = hasHiddenErrors || source.findings?.some(({ severity }) => severity === 'error');
   // Nodes on different switches need a column each.
   const hasManySwitches = source.cluster.switches.all.length > 4;
-  const mayScroll = (view === 'dependencies' && mayHaveErrors) || (view === 'network' && hasManySwitches);
+  const mayScroll = (view === 'dependencies' && mayHaveErrors === true) || (view === 'network' && hasManySwitches);
   if (!mayScroll) expect(folded.width).toBe(width);
   return diagrams.flatMap(fitProblems).map((problem) => `${view} at ${width}: ${problem}`);
 }
