@@ -11,6 +11,7 @@ import { simulatorOf } from '../analysis/result/result';
 import type { SingleFaults } from '../analysis/tolerance/single-faults';
 import type { Member } from '../model/applications';
 import type { Cluster } from '../model/cluster';
+import { isConfiguration, isDiskResource, isVirtualMachine } from '../model/elements';
 import { elementKinds, type FaultKind } from '../model/kinds';
 import { machinesOf } from '../model/owners';
 import { append, distinct, groupBy } from '../util/arrays';
@@ -80,18 +81,22 @@ function* serviceHovers(cluster: Cluster, skipped: readonly FaultKind[]): Work<F
   const servicesByKey = new Map<string, readonly Member[]>();
   for (const service of tableServices(cluster)) servicesByKey.set(hoverKeyOf(service), [service]);
   // The grid has rows for the virtual machines of a role instead of the role.
-  for (const role of cluster.groups.all) {
-    if (machinesOf(role).length > 0) servicesByKey.set(hoverKeyOf(role), machinesOf(role));
+  const withOtherResources = new Set<string>();
+  for (const role of cluster.groups.all.filter((group) => machinesOf(group).length > 0)) {
+    servicesByKey.set(hoverKeyOf(role), machinesOf(role));
+    const isPartOfMachine = [isVirtualMachine, isConfiguration, isDiskResource];
+    if (role.resources.some((resource) => !isPartOfMachine.some((matches) => matches(resource))))
+      withOtherResources.add(hoverKeyOf(role));
   }
   const hovers = new Map<string, readonly string[]>();
   for (const [key, services] of servicesByKey) {
     if (hovers.size % servicesInSlice === 0) yield { done: hovers.size, total: servicesByKey.size };
     const cells = services.flatMap((service) => cellsOf.get(service) ?? []);
     const isOff = cells.length === 0 && services.every((service) => isTurnedOff(cluster, service));
-    hovers.set(
-      key,
-      isOff ? ['It is off, so no failure was tested with it running.'] : worstLines(cluster, cells, skipped),
-    );
+    const lines = isOff
+      ? ['It is off, so no failure was tested with it running.']
+      : worstLines(cluster, cells, skipped);
+    hovers.set(key, withOtherResources.has(key) ? [...lines, 'Not tested: its other resources.'] : lines);
   }
   return hovers;
 }

@@ -60,6 +60,11 @@ describe('the hover says what failures do', () => {
     expect(await (await editorWith(design)).simulatedLinesAt(header)).toEqual(expected);
   });
 
+  it('and does not speak for the other resources of a role with a virtual machine', async () => {
+    const editor = await editorWith(design.replace('owner = N1', '$&  generic_service Queue'));
+    expect((await editor.simulatedLinesAt('group Web')).at(-1)).toBe('Not tested: its other resources.');
+  });
+
   it('and names what is not tested', async () => {
     const secondDisk = 'disk CSV2 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\V2" }\n';
     const editor = await editorWith(design.replace(/vhd ".*?"/, '') + secondDisk);
