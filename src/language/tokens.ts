@@ -60,3 +60,8 @@ export function endOf(pattern: RegExp, text: string, at: number): number {
 export function matchAt(pattern: RegExp, text: string, at: number): string {
   return text.slice(at, endOf(pattern, text, at));
 }
+
+/** In `Rack#3` or `Rack #3`, the end of a text without quotation marks may have become a comment. */
+export function mayContinueInComment(source: string, end: number): boolean {
+  return /^(?:#| #\S|\/[/*])/.test(source.slice(end, end + 3));
+}

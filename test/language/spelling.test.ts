@@ -45,6 +45,8 @@ describe('another spelling is read, and its fix writes the standard one', () => 
     'node A { memory = 1GB  local_volumes = «D:, E:|["D:", "E:"]»  processor_generation = «Ice Lake|"Ice Lake"» }',
     'cluster C { «os|version» = «"Windows Server 2019"|"2019"»  customer = «Contoso|"Contoso"» }',
     'cluster C { version = «2012 R2|"2012R2"»  must_survive = «Node, Disk|[node, disk]» }',
+    'cluster C { must_survive = «node, site|[node, site]»  quorum { } }',
+    'cluster C { must_survive = «node, site|[node, site]»  tolerates = 1 }',
     'cluster C { version = «2022|"2022"»  maintenance_start = «22:00|"22:00"»  dynamic_quorum = «$False|false» }',
     String.raw`cluster C { «Quorum|quorum» { «type|model» = «NodeAndFileShareMajority|node_and_file_share_majority»  witness = «\\FS\W$|"\\FS\W$"» } }`,
     'network N { subnet = «10.1.0.0/24|"10.1.0.0/24"» # Management\n  role = «Cluster and Client|cluster_and_client» }',
@@ -116,6 +118,8 @@ it.each([
   'cluster C { description = Rack #3\n}',
   'cluster C { quorum { witness = my.account } }',
   'network N { role = -1 }',
+  'group G { State = 0 }',
+  'group G { anti_affinity_class_names = sql#1\n}',
   'group G { priority = 3.000 }',
   'group G { preferred_owners = A B }',
   'group G { ip_address I { address = dhcp } }',
@@ -195,4 +199,16 @@ it('reads the words that were promised: lines can be added, but never removed', 
     ]),
   ];
   await expect(`${distinct(lines).toSorted().join('\n')}\n`).toMatchFileSnapshot('vocabulary.txt');
+});
+
+it.each([
+  'cluster C { description = Rack #3\n}',
+  String.raw`virtual_machine V { memory = 1GB  vhd C:\app#1.vhdx` + '\n}',
+  'group G { anti_affinity_class_names = sql#1\n}',
+  'group G { anti_affinity_class_names = web, sql#1\n}',
+  'group G { disk D { storage = S } }',
+])('%j has no preferred fix, because each could change its meaning', (text) => {
+  const ofLanguage = errorsOf(text).filter(({ code }) => /syntax|wrong-type|unknown-block/.test(code));
+  expect(ofLanguage).not.toEqual([]);
+  expect(ofLanguage.flatMap(({ fixes }) => fixes.filter(({ preferred }) => preferred))).toEqual([]);
 });

@@ -3,6 +3,7 @@
 import type { Edit } from '../../language/declaration';
 import { releaseName } from '../queries/releases';
 import { writeName, writeString } from '../../language/tokens';
+import { isUnusedFact } from '../../model/bind/unused-facts';
 import { adaptersOf, farEnd } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
@@ -31,7 +32,7 @@ import {
   type Refusal,
   type TemplateOf,
 } from './templates';
-import { insertion } from './text';
+import { removeStatement, insertion } from './text';
 import { successorOf } from './unused-values';
 import { addSwitchTo, switchFor, writeSwitches } from './virtual-switches';
 
@@ -65,7 +66,15 @@ export function copyNode(
   const changed = Object.entries(values).filter(
     ([attribute, value]) => value !== statedValue(design, model, attribute),
   );
-  const changes = [withLabel(model, name), ...withValues(model, { state: undefined, ...Object.fromEntries(changed) })];
+  // An address or a serial number is that of the model.
+  const facts = model.block.items.filter(
+    (item) => (item.kind === 'attribute' || item.kind === 'block') && isUnusedFact(item, 'node'),
+  );
+  const changes = [
+    withLabel(model, name),
+    ...withValues(model, { state: undefined, ...Object.fromEntries(changed) }),
+    ...facts.map(({ span }) => removeStatement(model.declaration, span)),
+  ];
   const zones = design.cluster.storages.all.filter((one) => reaches(model, one)).map(({ values: { nodes } }) => nodes);
   return [addCopy(design, model, changes), ...joinLists(zones, name)];
 }

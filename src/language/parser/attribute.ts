@@ -71,7 +71,7 @@ function parseAfterName(
     isEmpty || (type === 'dependency' && skipListWithOr(cursor))
       ? undefined
       : (parseQuantity(cursor, type) ??
-        parseForeignList(cursor, takes) ??
+        parseForeignList(cursor, parent, takes) ??
         parseWords(cursor, parent, name.text) ??
         withFurtherWords(cursor, parent, name.text, parseValue(cursor, `${name.text} =`)));
   const standard = written && schema && standardValue(schema, cursor.text, written);

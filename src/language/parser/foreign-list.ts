@@ -1,8 +1,8 @@
 /** Recognizes lists in the syntax of PowerShell, YAML and other languages, and offers the correct form. */
 
-import { blockSchema, isBlockName } from '../schema/schema';
+import { blockSchema, isBlockName, mayContain } from '../schema/schema';
 import { coveringSpan } from '../span';
-import { writeName, writeString, type Token } from '../tokens';
+import { mayContinueInComment, writeName, writeString, type Token } from '../tokens';
 import type { Value } from '../tree';
 import { isSign, isWord, onSameLine, spanOf, type Cursor } from './cursor';
 
@@ -41,13 +41,22 @@ export function startsNext(cursor: Cursor, at: number): boolean {
   return isSign(next) || next.kind === '{' || (isWord(next) && isBlockName(cursor.peek(at).text));
 }
 
-/** Finds a list without brackets: `A, B`. `canWrap`: it can continue on the line after a comma. */
-function bare(cursor: Cursor, canWrap: boolean): Found | undefined {
+/** Checks whether a word is a keyword only in other blocks than `parent`, as `site` is in `must_survive = node, site`. */
+function isKeywordElsewhere(cursor: Cursor, at: number, parent: string | undefined): boolean {
+  return parent !== undefined && isWord(cursor.peek(at + 1)) && !mayContain(parent, cursor.peek(at).text);
+}
+
+/**
+ * Finds a list without brackets: `A, B`. `canWrap`: it can continue on the line after a comma. `parent`: the block of an
+ * attribute that takes a list.
+ */
+function bare(cursor: Cursor, canWrap: boolean, parent?: string): Found | undefined {
   const items: Token[] = [];
   for (let at = 0; ; at += 2) {
     const token = cursor.peek(at);
     const isInList = onSameLine(token) || (canWrap && at > 0);
-    if (!isWord(token) || !isInList || (at > 0 && startsNext(cursor, at))) break;
+    const isNextItem = at > 0 && startsNext(cursor, at) && !isKeywordElsewhere(cursor, at, parent);
+    if (!isWord(token) || !isInList || isNextItem) break;
     items.push(token);
     if (cursor.peek(at + 1).kind !== ',') break;
   }
@@ -98,12 +107,20 @@ export type Takes = 'list' | 'expression' | 'single';
  * lacks its brackets is not reported. `takes`: what the
  * attribute takes, if it is known. For a single value, brackets would not help.
  */
-export function parseForeignList(cursor: Cursor, takes: Takes | undefined): Value | undefined {
+export function parseForeignList(
+  cursor: Cursor,
+  parent: string | undefined,
+  takes: Takes | undefined,
+): Value | undefined {
   // Nearly all values are one word or number on the line of the `=`.
   const next = cursor.peek();
   if ((isWord(next) || next.kind === 'number') && next.text !== '@' && onSameLine(next) && cursor.peek(1).kind !== ',')
     return undefined;
-  const withoutBrackets = bare(cursor, takes === 'list' || takes === 'expression');
+  const withoutBrackets = bare(
+    cursor,
+    takes === 'list' || takes === 'expression',
+    takes === 'list' ? parent : undefined,
+  );
   const found = withoutBrackets ?? bracketed(cursor) ?? dashed(cursor);
   if (!found) return undefined;
   const before = cursor.lastEnd();
@@ -112,7 +129,9 @@ export function parseForeignList(cursor: Cursor, takes: Takes | undefined): Valu
   cursor.skip(found.length);
   const span = coveringSpan(spanOf(first), spanOf(last));
   const values = found.items.map(valueOf);
-  if (withoutBrackets && (takes === 'list' || takes === undefined)) return { kind: 'list', span, items: values };
+  const isEndClear = last.kind === 'string' || !mayContinueInComment(cursor.text, span.end);
+  if (withoutBrackets && isEndClear && (takes === 'list' || takes === undefined))
+    return { kind: 'list', span, items: values };
   const items = found.items.map(({ kind, text }) => (kind === 'string' ? writeString(text) : writeName(text)));
   const meant = takes === 'expression' ? items.join(' and ') : `[${items.join(', ')}]`;
   const written = cursor.text.slice(span.start, span.end).replaceAll(/\s+/g, ' ');

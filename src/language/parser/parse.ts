@@ -5,7 +5,7 @@ import type { Declaration, Problem } from '../declaration';
 import { lex } from '../lexer';
 import { mergeConflicts } from '../merge-conflicts';
 import { lineStartsOf, type Span } from '../span';
-import type { Token } from '../tokens';
+import { mayContinueInComment, type Token } from '../tokens';
 import type { AtStatement, Block } from '../tree';
 import { Cursor, indentationAt, type MissingBraces } from './cursor';
 import { parseItems, topLevel } from './items';
@@ -21,16 +21,24 @@ export function parseDeclaration(file: string, text: string): Declaration {
   const cursor = usual.lacksClosing ? new Cursor(text, tokens, findMissingBraces(text, tokens)) : usual;
   const blocks = blocksOf(cursor);
   const all = problems.length === 0 ? cursor.problems : [...outside(problems, cursor.replaced), ...cursor.problems];
+  const checked = all.map((problem) => withCutValueAsGuess(problem, text));
   const conflicts = all.length > 0 ? mergeConflicts(text, comments) : [];
   return {
     file,
     text,
     blocks: trimmedToLength(blocks),
     comments: trimmedToLength(comments),
-    problems: conflicts.length > 0 ? conflicts : trimmedToLength(all.sort((a, b) => a.span.start - b.span.start)),
+    problems: conflicts.length > 0 ? conflicts : trimmedToLength(checked.sort((a, b) => a.span.start - b.span.start)),
     spellings: trimmedToLength(cursor.spellings),
     lineStarts: trimmedToLength(lineStartsOf(text)),
   };
+}
+
+/** Quotation marks or brackets around a value that a comment may have cut short would hide the rest of it. */
+function withCutValueAsGuess(problem: Problem, text: string): Problem {
+  const { fix } = problem;
+  const mayBeCut = fix !== undefined && /["\]]$/.test(fix.newText) && mayContinueInComment(text, fix.span.end);
+  return mayBeCut ? { ...problem, fix: { ...fix, isGuess: true } } : problem;
 }
 
 /** The text is parsed again for each missing brace. Further blocks end with the text. */

@@ -4,7 +4,7 @@ import type { Replacement } from '../declaration';
 import type { AttributeSchema } from '../schema/types';
 import { bytesOf, megabitsOf, millisecondsOf } from '../schema/units';
 import type { Span } from '../span';
-import { endOf, isBareName, writeString } from '../tokens';
+import { endOf, isBareName, mayContinueInComment, writeString } from '../tokens';
 import type { ListValue, NumberValue, Value } from '../tree';
 import { fixedValuesOf, spellingKey, standardUnit, truthVocabulary, valueVocabulary } from './vocabulary';
 
@@ -102,12 +102,13 @@ export function isAnswer({ kind, text }: Scalar): boolean {
   return kind !== 'string' && (isGeneral || truthVocabulary().has(text.toLowerCase()));
 }
 
-/** Reads a text without quotation marks. In `Rack#3` or `Rack #3`, a part of it may have become a comment. */
+/** Reads a text without quotation marks. */
 export function readUnquoted(source: string, value: Scalar): Scalar | undefined {
   const { span, text } = value;
-  const mayContinue = /^(?:#| #\S|\/[/*])/.test(source.slice(span.end, span.end + 3));
   const isClear = textAt(source, span) === text && !text.includes('"') && !/\/[/*]/.test(text.replace('://', ''));
-  return isClear && !mayContinue && !isAnswer(value) ? { kind: 'string', span, text } : undefined;
+  return isClear && !mayContinueInComment(source, span.end) && !isAnswer(value)
+    ? { kind: 'string', span, text }
+    : undefined;
 }
 
 const furtherWord = / [A-Za-z][\w-]*(?![\w-]| *=)/y;
@@ -174,6 +175,8 @@ function readList(schema: AttributeSchema, source: string, value: Value): Standa
   if (value.kind !== 'list' && !isOnlyItem(schema, source, value)) return undefined;
   const list: ListValue = value.kind === 'list' ? value : { kind: 'list', span: value.span, items: [value] };
   const lacksBrackets = isBareList(list);
+  const endsUnquoted = lacksBrackets && source[list.span.end - 1] !== '"';
+  if (endsUnquoted && mayContinueInComment(source, list.span.end)) return undefined;
   if (!lacksBrackets && (schema.type === 'references' || source[list.span.start] !== '[')) return undefined;
   const read = list.items.map((item) => readItem(schema, source, item));
   const replacements = read.filter((item) => item !== undefined).map(replacementFor);

@@ -4,7 +4,7 @@ import type { AttributeSchema, Referring } from '../../language/schema/types';
 import { isNameWithDigit } from '../../language/schema/units';
 import { isAnswer } from '../../language/spelling/values';
 import { truthVocabulary } from '../../language/spelling/vocabulary';
-import { isBareName, writeName, writeString } from '../../language/tokens';
+import { mayContinueInComment, isBareName, writeName, writeString } from '../../language/tokens';
 import type { Value } from '../../language/tree';
 import { trimmedToLength } from '../../util/arrays';
 import { formatList } from '../../util/text';
@@ -119,8 +119,9 @@ function wrongType(
   preferred = true,
 ): undefined {
   const { reporter } = context;
+  const isCertain = preferred && !mayContinueInComment(reporter.declaration.text, value.span.end);
   const fixes =
-    replacement === undefined ? [] : [reporter.replacement(`Write ${replacement}`, value.span, replacement, preferred)];
+    replacement === undefined ? [] : [reporter.replacement(`Write ${replacement}`, value.span, replacement, isCertain)];
   reporter.report('language/wrong-type', `${context.name} must be ${expected}.`, value.span, fixes);
   return undefined;
 }

@@ -1,5 +1,5 @@
 /** Checks which blocks a declaration has: their keywords, places and labels. */
-import { blockSchema, mayContain } from '../../language/schema/schema';
+import { attributeSchema, blockSchema, mayContain } from '../../language/schema/schema';
 import type { Span } from '../../language/span';
 import { writeName } from '../../language/tokens';
 import type { Block } from '../../language/tree';
@@ -55,6 +55,11 @@ function unitOfTolerates(block: Block, parent: Block | undefined, text: string):
   return /^ +node(?: failures?)?$/i.test(text.slice(span.start, span.end)) ? span : undefined;
 }
 
+function hasAttribute(keyword: string, name: string): boolean {
+  const schema = blockSchema(keyword);
+  return schema !== undefined && attributeSchema(schema, name) !== undefined;
+}
+
 function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: Reporter): void {
   const keyword = block.keyword.text;
   const unit = unitOfTolerates(block, parent, reporter.declaration.text);
@@ -86,6 +91,15 @@ function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: R
     ? `Write ${withArticle(meant)} with ${special.attribute} = ${special.value}.`
     : `Did you mean ${meant}?${role}`;
   const fits = !block.label || blockSchema(meant)?.label !== 'none';
+  // In a role, `disk D { storage = SAN }` declares the disk, which its resource cannot.
+  const isMisplaced = block.items.some(
+    (item) =>
+      item.kind === 'attribute' && hasAttribute(keyword, item.name.text) && !hasAttribute(meant, item.name.text),
+  );
+  if (isMisplaced) {
+    reporter.report('language/unknown-block', `${what} ${placeOf(keyword)}`, block.keyword.span);
+    return;
+  }
   const preferred = fits && certainBlock(keyword, parentKeyword) !== undefined;
   const fix = reporter.replacement(`Change to ${meant}`, block.keyword.span, meant, preferred);
   reporter.report('language/unknown-block', `${what} ${hint}`, block.keyword.span, [fix]);

@@ -148,8 +148,8 @@ export const writtenOtherwise: readonly Row[] = [
     words: 'link wan wanlink sitelink intersitelink interconnect',
     advice: 'Sites are linked without a declaration, and latency and bandwidth are not modelled.',
     rewrite: 'comment by choice',
-    harmless: anyValue,
-    contents: 'from to between sites connects bandwidth speed *latency *latencyms rtt roundtrip* provider type',
+    harmless: /^(?!(?:\$?false|no|none|off|disabled|down)$)/,
+    contents: 'from to between sites connects bandwidth speed *latency *latencyms rtt roundtrip* provider',
   },
   {
     parents: ['site', 'rack'],
@@ -204,7 +204,6 @@ export const writtenOtherwise: readonly Row[] = [
     words: 'direct directto directconnect switchless crossover peer',
     advice: 'An adapter without switch has a direct cable to the other node in its network.',
     rewrite: 'comment by choice',
-    harmless: yesOr(''),
   },
   { parents: ['adapter', 'switch'], words: 'speed linkspeed bandwidth', advice: 'Write speed in its network.' },
   { parents: ['cluster'], words: 'ignorenetwork', advice: 'Write role = none in that network.' },
@@ -625,7 +624,7 @@ export const unusedFacts: readonly Words[] = [
   { parents: ['switch'], words: 'ports' },
   { parents: ['storage', 'disk'], words: 'iops latency iqn wwn wwpn' },
   // A word such as `mirror` is rather the resiliency of a volume in a pool.
-  { parents: ['storage', 'disk'], words: 'raid raidlevel', harmless: /^(?:raid.?)?\d+$/ },
+  { parents: ['storage', 'disk'], words: 'raid raidlevel', harmless: /^(?:raid.?)?[1-9]\d*$/ },
   {
     parents: ['storage'],
     words: `controllers chap portal portals hotspares cachedevicemodel cachepagesizekbytes autoconfig
@@ -635,6 +634,8 @@ export const unusedFacts: readonly Words[] = [
     parents: ['disk', 'volume'],
     words: `filesystem* fs format label newfilesystemlabel allocationunit* blocksize clustersize partitionstyle
       readcachesize writecachesize setintegritystreams uselargefrs`,
+    // CSVFS says that the disk is a Cluster Shared Volume.
+    harmless: /^(?!.*csv)/,
   },
   {
     parents: ['replica'],

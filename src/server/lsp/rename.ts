@@ -16,7 +16,7 @@ import {
   type Reference,
 } from '../../checks/queries/names';
 import { blockLabelOf } from '../../checks/queries/syntax';
-import { isSamePlace, type Place } from '../../language/declaration';
+import { isSamePlace, type Edit, type Place } from '../../language/declaration';
 import { expectedStates, subjectKinds } from '../../language/schema/actions';
 import { blockSchema } from '../../language/schema/schema';
 import type { Position } from '../../language/span';
@@ -153,21 +153,23 @@ function refusal(design: Design, element: ElementUses, name: string): string | u
 }
 
 /** Renames references to the implied configuration resource of a virtual machine, which is named after the machine. */
-function impliedRenames(design: Design, { declared }: ElementUses, name: string): readonly PlacedEdit[] {
+function impliedRenames(design: Design, { declared }: ElementUses, name: string): readonly Edit[] {
   const { cluster } = design;
   const machine = cluster.virtualMachines.get(declared.key);
   const configuration = cluster.resources.get(machine?.values.configuration?.key);
   if (machine?.shortForm === undefined || !configuration?.isImplied) return [];
   if (!isSamePlace(blockLabelOf(machine), declared.place)) return [];
   const next = machine.key === name.toLowerCase() ? `${name} Configuration` : configurationName(cluster, { name });
-  return usesOf(design, declaredNameOf(cluster, configuration)).references.flatMap(({ ref, attribute }) => {
-    const at = locationOfPlace(design, ref.place);
-    return at ? [{ ...at, newText: written(next, ref.place, attribute === undefined) }] : [];
-  });
+  return usesOf(design, declaredNameOf(cluster, configuration)).references.map(({ ref, attribute }) => ({
+    place: ref.place,
+    newText: written(next, ref.place, attribute === undefined),
+  }));
 }
 
+type DesignEdits = { readonly edits: readonly Edit[] } | { readonly refused: string };
+
 /** Renames an element with all references to it. Refuses names that would change the meaning of other references. */
-function renameElement(design: Design, declared: DeclaredName, name: string): Renaming {
+function renameElement(design: Design, declared: DeclaredName, name: string): DesignEdits {
   const element = usesOf(design, declared);
   const shares = sharesAfterRename(design.cluster, element, name);
   const renamedShare = findShare(design.cluster, element.declared);
@@ -182,10 +184,10 @@ function renameElement(design: Design, declared: DeclaredName, name: string): Re
       names.set(ref.place, attribute === 'depends_on' ? one.nameInRole : one.name);
   }
   const statements = new Set(referencesOf(design).flatMap(({ ref, attribute }) => (attribute ? [] : ref.place.span)));
-  const edits = [...names].flatMap(([place, next]) => {
-    const at = locationOfPlace(design, place);
-    return at ? [{ ...at, newText: written(next, place, statements.has(place.span)) }] : [];
-  });
+  const edits = [...names].map(([place, next]) => ({
+    place,
+    newText: written(next, place, statements.has(place.span)),
+  }));
   return { edits: [...edits, ...impliedRenames(design, element, name)] };
 }
 
@@ -214,7 +216,13 @@ export function renameAt(subject: NamedSubject, position: Position, newName: str
   const found = nameAt(subject, syntaxAt(subject.document, position));
   if (!found) return { refused: 'Select the name of an element to rename it.' };
   const elements = elementsSharingName(design, found.declared);
-  return joinRenamings(elements.map((declared) => renameElement(design, declared, withoutQuotes(newName))));
+  const renamings = elements.map((declared) => renameElement(design, declared, withoutQuotes(newName)));
+  const refused = renamings.find((renaming) => 'refused' in renaming);
+  if (refused) return refused;
+  const edits = renamings
+    .flatMap((renaming) => ('edits' in renaming ? renaming.edits : []))
+    .filter(({ place }) => locationOfPlace(design, place));
+  return joinRenamings([{ edits: placedEdits(edits, design.documents) ?? [] }]);
 }
 
 /** Renames in every design that contains the file. */

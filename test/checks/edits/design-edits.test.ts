@@ -310,3 +310,10 @@ node B { memory = 32GB  networks = [Right] }
 group Job { owner = ${owner}  generic_service Run }`);
   expect(outcome(design, adding('ip_address', undefined, 'group Job'))).toContain(`network = ${network}`);
 });
+
+it('a copy of a node does not get the facts that only describe the original', () => {
+  const design = designOf('cluster C\nnode A { RAM = 64 GB  IP = 10.0.0.1  cores = 8 }\n');
+  const edit = duplicating('node A')(design);
+  const [document] = editedDesign(design, 'edits' in edit ? edit.edits : []).documents;
+  expect(document?.text().trim().split('\n').at(-1)).toMatch(/^node \w+ \{ memory = 64GB {2}cores = 8 \}$/);
+});

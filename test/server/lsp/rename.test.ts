@@ -33,6 +33,12 @@ describe('rename', () => {
       'node "A 1" { }\ngroup G { owner = "A 1" }',
     ],
     ['with quotes where they were', 'node "A" { }\ngroup G { owner = ¦A }', 'B', 'node "B" { }\ngroup G { owner = B }'],
+    [
+      'in a list without brackets',
+      'node A¦ { }\ngroup G { PreferredOwners = A }',
+      'none',
+      'node none { }\ngroup G { preferred_owners = [none] }',
+    ],
     ['a name given in quotes', 'node A¦ { }', '"B 1"', 'node "B 1" { }'],
     ['a quote mark doubled', 'node A¦ { }', 'B"1', 'node "B""1" { }'],
     [

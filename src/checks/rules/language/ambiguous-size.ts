@@ -12,7 +12,8 @@ export const ambiguousSize: DeclarationRule = {
   severity: 'warning',
   runsOnPartialDesign: true,
   check: ({ declaration }) => {
-    if (!quantityWithSeparator.test(declaration.text)) return [];
+    // The text can have another spelling of the unit than the tree.
+    if (!/\d\.\d{3}(?![\d.])/.test(declaration.text)) return [];
     return numbersIn(declaration.blocks)
       .filter(({ text, isAmbiguous }) => !isAmbiguous && quantityWithSeparator.test(text))
       .map(({ text, span, value, unit = '' }) => {
