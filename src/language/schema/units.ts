@@ -113,3 +113,6 @@ export function isNameWithDigit(text: string): boolean {
   const letters = /^\d+([a-z][\w-]+)$/i.exec(text)?.[1];
   return letters !== undefined && knownUnit(letters) === undefined;
 }
+
+/** A point that may separate thousands. Terabytes and odd eighths of a gigabyte are usual with three decimals: 1.920TB, 1.125GB. */
+export const quantityWithSeparator = /\b[1-9]\d{0,2}\.(?![16]25GB|[38]75GB)\d{3}(?:[KMG]B|Mbps|ms|[smhd])\b/i;

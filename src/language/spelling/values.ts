@@ -2,7 +2,7 @@
 
 import type { Replacement } from '../declaration';
 import type { AttributeSchema } from '../schema/types';
-import { bytesOf, megabitsOf, millisecondsOf } from '../schema/units';
+import { bytesOf, megabitsOf, millisecondsOf, quantityWithSeparator } from '../schema/units';
 import type { Span } from '../span';
 import { endOf, isBareName, mayContinueInComment, writeString } from '../tokens';
 import type { ListValue, NumberValue, Value } from '../tree';
@@ -78,7 +78,7 @@ function isFixedValue(schema: AttributeSchema, value: Value): boolean {
   return 'text' in value && fixedValuesOf(schema).includes(value.text) && value.kind === kindOfWord(value.text);
 }
 
-/** Reads a number with any spelling of its unit. Only a time of 0 needs none. */
+/** Reads a number with any spelling of its unit. Only a time of 0 needs none. `32.768 MB` has two meanings. */
 export function readQuantity(type: QuantityType, source: string, span: Span): NumberValue | undefined {
   const written = withoutQuotes(textAt(source, span));
   const [, digits, word = ''] = /^(\d+(?:\.\d+)?)[ \t\u00A0]*([a-z/]*)$/i.exec(written) ?? [];
@@ -87,7 +87,8 @@ export function readQuantity(type: QuantityType, source: string, span: Span): Nu
   if (type === 'integer' || type === 'number')
     return word === '' ? { kind: 'number', span, value, unit: undefined, text: digits } : undefined;
   const unit = standardUnit(type, type === 'duration' && word === '' && value === 0 ? 's' : word);
-  return unit === undefined ? undefined : { kind: 'number', span, value, unit, text: digits + unit };
+  if (unit === undefined || quantityWithSeparator.test(digits + unit)) return undefined;
+  return { kind: 'number', span, value, unit, text: digits + unit };
 }
 
 function readFixedValue(schema: AttributeSchema, source: string, { span }: Value): Scalar | undefined {

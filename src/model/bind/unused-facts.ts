@@ -1,9 +1,11 @@
 /** Recognizes facts that the language has no word for, and that cannot change any answer, such as the VLAN of a network. */
 
 import { attributeSchema, blockSchema, topKeywords } from '../../language/schema/schema';
+import type { BlockSchema } from '../../language/schema/types';
+import { isWrittenPlainly } from '../../language/spelling/values';
 import type { Attribute, Block, Value } from '../../language/tree';
 import { correctedSpelling } from '../../util/text';
-import { adviceForAttribute, attributeByValue, certainBlock, misplacedResource } from './suggestions';
+import { adviceForAttribute, attributeByValue, certainAttribute, certainBlock, misplacedResource } from './suggestions';
 import { adviceForWord, normalizeWord, patternOfWords } from './usual-words';
 
 function textOf(value: Value): string {
@@ -11,12 +13,19 @@ function textOf(value: Value): string {
   return `[${('items' in value ? value.items : value.operands).map(textOf).join(', ')}]`;
 }
 
+/** In `vendor = Dell NodeWeight 0`, a setting that lacks its `=` has become a part of the value. */
+function containsSetting(value: Value, schema: BlockSchema): boolean {
+  if (!('text' in value) || !isWrittenPlainly(value)) return false;
+  const furtherWords = value.text.split(/ +-?/).slice(1);
+  return furtherWords.some((word) => certainAttribute(word, schema) !== undefined || adviceForAttribute(word, schema));
+}
+
 function isUnusedAttribute({ name, key, value }: Attribute, parent: string): boolean {
   const schema = blockSchema(parent);
   if (!schema || attributeSchema(schema, name.text) || key || !value) return false;
   const text = textOf(value);
   const isHarmless = adviceForAttribute(name.text, schema)?.harmless?.test(text) === true;
-  return isHarmless && attributeByValue(name.text, text, schema) === undefined;
+  return isHarmless && !containsSetting(value, schema) && attributeByValue(name.text, text, schema) === undefined;
 }
 
 function isUnusedBlock({ keyword: { text: keyword }, label, items }: Block, parent: string | undefined): boolean {

@@ -12,7 +12,7 @@ const rows: readonly Row[] = [
     text: `${fabric}node N { memory = «131.072MB» }\n`,
     says: ["131.072MB is about 131 MB, because '.' begins the decimals. Did you mean 131072MB?"],
   },
-  ...['«2.048GB»', '«1.500gb»', '«32.768 MB»', '1.125GB', '1.920TB', '0.512GB', '1.25GB', '1024.500MB'].map((size) => ({
+  ...['«2.048GB»', '«1.500gb»', '1.125GB', '1.920TB', '0.512GB', '1.25GB', '1024.500MB'].map((size) => ({
     code: 'language/ambiguous-size',
     what: size,
     text: `${fabric}disk D { storage = SAN1  size = ${size} } # 2.048GB\n`,

@@ -1,10 +1,8 @@
 /** The rule `language/ambiguous-size`, explained in docs/rules/language/ambiguous-size.md. */
 
+import { quantityWithSeparator } from '../../../language/schema/units';
 import type { Item, NumberValue } from '../../../language/tree';
 import type { DeclarationRule } from '../../rule';
-
-/** Terabytes and odd eighths of a gigabyte are usual with three decimals: 1.920TB, 1.125GB. */
-export const quantityWithSeparator = /\b[1-9]\d{0,2}\.(?![16]25GB|[38]75GB)\d{3}(?:[KMG]B|Mbps|ms|[smhd])\b/i;
 
 /** Finds sizes, times and speeds whose point probably separates thousands, which makes them a thousand times too small. */
 export const ambiguousSize: DeclarationRule = {
@@ -12,8 +10,7 @@ export const ambiguousSize: DeclarationRule = {
   severity: 'warning',
   runsOnPartialDesign: true,
   check: ({ declaration }) => {
-    // The text can have another spelling of the unit than the tree.
-    if (!/\d\.\d{3}(?![\d.])/.test(declaration.text)) return [];
+    if (!quantityWithSeparator.test(declaration.text)) return [];
     return numbersIn(declaration.blocks)
       .filter(({ text, isAmbiguous }) => !isAmbiguous && quantityWithSeparator.test(text))
       .map(({ text, span, value, unit = '' }) => {

@@ -1,12 +1,11 @@
 /** The rule `value/implausible`, explained in docs/rules/value/implausible.md. */
 
-import { writeDuration, writeSize, writeSpeed } from '../../../language/schema/units';
+import { quantityWithSeparator, writeDuration, writeSize, writeSpeed } from '../../../language/schema/units';
 import { changeUnit, setValue, writtenNumber } from '../../edits/value-fixes';
 import { placeOfValue, ValueSelection, type ConstrainedValue } from '../../queries/constraints';
 import { blockStating } from '../../queries/elements';
 import { isInPlausibleRange, swappedAttributes } from '../../queries/quantities';
 import type { DeclarationRule, Found } from '../../rule';
-import { quantityWithSeparator } from '../language/ambiguous-size';
 
 const quantities = new ValueSelection(({ plausible }) => plausible !== undefined);
 
