@@ -62,7 +62,7 @@ const yes = /^(?:\$?true|yes|on|enabled|1)$/;
 const no = /^(?:\$?false|no|none|off|disabled|0)$/;
 
 /** Addresses, IQNs, figures, yes or no. The name of an element would state a dependency. */
-const namesNoElement = new RegExp(`${yes.source}|${no.source}|^[^a-z]*$|:|iqn\\.`);
+const namesNoElement = new RegExp([yes, no, /^[^a-z]*$|:|iqn\./].map(({ source }) => source).join('|'));
 
 /** An empty value is that of a block, which says yes by being there. */
 function yesOr(words: string): RegExp {
