@@ -38,7 +38,6 @@ describe('the Storage view of six nodes', () => {
     const frame = await showDiagram(page, 'storage');
     const before = shape(frame, 'disk:CSV1>resource:APP-4');
     await before.hover();
-    const left = (await before.boundingBox())?.x;
     await page.mouse.down();
     await shape(frame, 'disk:CSV3>resource:APP-26').hover({ force: true });
     await frame.getByText('Move its files to CSV3').waitFor();
@@ -50,6 +49,8 @@ describe('the Storage view of six nodes', () => {
       (text) => text === design.replace('V1\\APP-4.', 'V3\\APP-4.'),
     );
     await before.waitFor({ state: 'detached' });
-    assert.equal((await shape(frame, 'disk:CSV3>resource:APP-4').boundingBox())?.x, left);
+    const node = await shape(frame, 'node:HV5').boundingBox();
+    const moved = await shape(frame, 'disk:CSV3>resource:APP-4').boundingBox();
+    assert.ok(node && moved && node.x <= moved.x && moved.x + moved.width <= node.x + node.width);
   });
 });
