@@ -21,6 +21,8 @@ describe('searching the command palette', () => {
     ['capacity', 'hacluster.chooseAnalysis'],
     ['migrate', 'hacluster.moveGroup'],
     ['rto', 'hacluster.chooseAnalysis'],
+    ['tolerance', 'hacluster.chooseAnalysis'],
+    ['targets', 'hacluster.chooseAnalysis'],
     ['validate', 'hacluster.chooseAnalysis'],
     ['diagram', 'hacluster.showPlacement'],
     ['quorum', 'hacluster.showPlacement'],
