@@ -1,5 +1,5 @@
 /** What each place of a grid shows, and which columns fit. The pages and the report use these, so they agree. */
-import type { CellView, ColumnGroup, ColumnView, GridView, RowView } from './grid';
+import type { CellTone, CellView, ColumnGroup, ColumnView, GridFigure, GridView, RowView } from './grid';
 
 /** Returns the cell of a row in a column, also if the row keeps running. */
 export function cellAt(row: RowView, column: ColumnView): CellView {
@@ -46,8 +46,15 @@ export function fitColumns(
 }
 
 /** What the colors mean. */
-export const toneLegend = [
-  ['green', 'back by itself'],
-  ['amber', 'needs you, or unknown'],
-  ['red', 'misses a requirement'],
-] as const;
+export const toneLegends: Readonly<Record<GridFigure, readonly (readonly [CellTone, string])[]>> = {
+  downtime: [
+    ['green', 'back by itself'],
+    ['amber', 'needs you, or unknown'],
+    ['red', 'misses a requirement'],
+  ],
+  dataLoss: [
+    ['green', 'within its RPO'],
+    ['amber', 'no RPO covers it, or unknown'],
+    ['red', 'misses its RPO'],
+  ],
+};

@@ -32,6 +32,8 @@ export interface ColumnView {
   readonly key: string;
   /** Short enough for the head of the grid. */
   readonly label: string;
+  /** `site`, if the label is only the name of an element. */
+  readonly kind?: string;
   /** `If HV-01 fails` */
   readonly condition: string;
   /** The cell of each row that has none of its own, if the column is not known to leave it running. */
@@ -65,6 +67,6 @@ export interface GridView {
   readonly rows: readonly RowView[];
   /** The failures without a column: `3 failures stop nothing`, and their names. */
   readonly harmless?: { readonly title: string; readonly names: string };
-  /** The gravest cell, by the keys of its row and column. */
+  /** The cell to select at first, by the keys of its row and column: the gravest of those that the headline is about. */
   readonly gravest?: { readonly row: string; readonly column: string };
 }

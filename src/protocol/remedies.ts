@@ -21,6 +21,8 @@ export interface RemedyView {
   readonly mark: 'green' | 'amber' | 'red' | 'none';
   /** What improves, if the headline does not show it. It is shown instead of `then`. */
   readonly gain?: string | undefined;
+  /** On the page *Failures*: `Shop: 73 min → 6 min.` It comes before the headline. */
+  readonly cellGain?: string | undefined;
   /** Whom it helps if that is not all, and its price; can be empty. */
   readonly remark: string;
   readonly sideEffects?: SideEffectsView | undefined;

@@ -8,7 +8,7 @@ import type { ColumnGroup, GridView } from '../../src/protocol/grid';
 import { fitColumns } from '../../src/protocol/grid-cells';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf } from '../support/design';
-import { cellIn, gridOf, gridViewOf, linesOfGrid } from '../support/grid';
+import { cellIn, failuresPageOf, gridOf, gridViewOf, linesOfGrid } from '../support/grid';
 import { targetsVerdictOf } from '../support/targets';
 import { tiered, tieredDesign } from '../support/tiered-design';
 
@@ -41,19 +41,43 @@ ${rest}`;
 describe('a cell', () => {
   it.each([
     [0, false, ''],
-    [1, false, '1s'],
+    [1, false, '0.1s'],
     [59 * second, false, '59s'],
-    [59 * second + 1, false, '1m'],
-    [5 * minute + 1, false, '6m'],
+    [61 * second, false, '61s'],
+    [100 * second, false, '1.7m'],
+    [5 * minute + 1, false, '5.1m'],
+    [5 * minute + 41 * second, false, '6m'],
+    [2 * hour + minute, false, '2.1h'],
+    [122 * hour, false, '5.1d'],
     [99 * minute, false, '99m'],
-    [99 * minute + 1, false, '2h'],
+    [99 * minute + 1, false, '1.7h'],
     [47 * hour, false, '47h'],
-    [48 * hour + 1, false, '3d'],
+    [48 * hour + 1, false, '2.1d'],
     [0, true, '?'],
     [999, true, '?'],
     [4 * hour - 1, true, '3h+'],
   ])('of %i ms, as a lower bound %s, reads "%s"', (ms, isLowerBound, text) => {
     expect(formatShort({ ms, isLowerBound })).toBe(text);
+  });
+
+  it('never looks shorter than it is, and less than a tenth longer', () => {
+    const sizes: Readonly<Record<string, number>> = { s: second, m: minute, h: hour, d: 24 * hour };
+    for (let ms = second; ms < 1000 * hour; ms = Math.ceil(ms * 1.003)) {
+      const text = formatShort({ ms, isLowerBound: false });
+      const shown_ms = Math.round(Number.parseFloat(text) * (sizes[text.slice(-1)] ?? 0));
+      expect([shown_ms >= ms, shown_ms < 1.1 * ms, text.length <= 4], `${ms} ms: ${text}`).toEqual([true, true, true]);
+    }
+  });
+
+  it.each([
+    ['is restored in time', 'Shop', 'amber', 'green', shop],
+    ['is restored too late', 'Shop', 'red', 'green', tieredDesign(tiered.slowRestore)],
+    ['misses its RPO', 'Shop', 'red', 'red', tieredDesign(tiered.oldBackup)],
+    ['has no copy', 'Shop', 'red', 'red', tieredDesign(tiered.noCopy)],
+    ['has no RPO', 'MAIL', 'amber', 'amber', shop],
+  ])('that %s has its lost data colored by the RPO', (_, row, ofDowntime, ofLoss, design) => {
+    const { downtime, dataLoss } = cellIn(gridViewOf(design), row, 'SAN');
+    expect([downtime.tone, dataLoss.tone]).toEqual([ofDowntime, ofLoss]);
   });
 
   const withOff = `${shop}group OLD { virtual_machine OLD { memory = 1GB  state = off } }`;
@@ -76,7 +100,7 @@ describe('a cell', () => {
 
   it.each([
     ['', '8h+', 'SAN'],
-    ['restore_speed = 1Gbps', '5d', 'Other'],
+    ['restore_speed = 1Gbps', '4.1d', 'Other'],
   ])('of a folded column has the figure of targets, with a backup that has "%s"', (speed, text, storage) => {
     const design = `${tieredDesign({ gold: 'rto = 15m  disaster_rto = 1h  disaster_rpo = 1d', copies: `server NAS\nbackup Nightly { destination = NAS  ${speed} }` })}
 storage Other { kind = sas  mttr = 4d }
@@ -109,13 +133,17 @@ application Office { needs = WEB and FILES  tier = Gold }`;
 
 describe('the rows', () => {
   const tied = 'virtual_machine Tied { host = N3  memory = 1GB }';
+  const off = (name: string): string => `virtual_machine ${name} { host = N3  memory = 1GB  state = off }\n`;
   const applications = Array.from({ length: 22 }, (_, index) => `application A${index + 1} { needs = V${index + 1} }`);
 
   it.each([
     ['twenty services', withMachines(20), 20, ['V1', 'V20']],
-    ['more that fare alike', withMachines(21), 1, ['21 VMs', '21 VMs']],
-    ['more, of which one stands out', withMachines(21, tied), 2, ['Tied', '21 other VMs']],
-    ['an application and the rest', withMachines(30, 'application A { needs = V1 }'), 2, ['A', '29 other VMs']],
+    ['more that fare alike', withMachines(21), 20, ['V1', '2 other VMs']],
+    ['more, of which one stands out', withMachines(21, tied), 20, ['Tied', '3 other VMs']],
+    ['an application and the rest', withMachines(30, 'application A { needs = V1 }'), 20, ['A', '11 other VMs']],
+    ['a VM that is off', withMachines(2, off('Old')), 3, ['V1', 'Old']],
+    ['many, and a VM that is off', withMachines(30, off('Old')), 20, ['V1', 'Old']],
+    ['many, and two that are off', withMachines(30, off('Old') + off('Older')), 20, ['V1', '2 other VMs']],
     ['many applications', withMachines(22, applications.join('\n')), 20, ['A1', '3 other applications']],
   ])('of %s', (_, design, count, ends) => {
     const labels = labelsOf(gridViewOf(design));
@@ -145,7 +173,8 @@ describe('the rows', () => {
     'that are shared have the worst of their services, in the column %s',
     (column) => {
       const slow = 'group Slow { owner = N2  virtual_machine Slow { memory = 1GB  boot_time = 20m } }';
-      const { downtime } = cellIn(gridViewOf(withMachines(24, slow)), '25 VMs', column);
+      const filled = applications.slice(0, 19).join('\n');
+      const { downtime } = cellIn(gridViewOf(withMachines(24, `${slow}\n${filled}`)), '6 other VMs', column);
       expect(downtime).toMatchObject({ text: '25m', address: { service: 'virtual_machine slow', column: 'node n2' } });
     },
   );
@@ -216,6 +245,20 @@ it.each([
     columns.filter(({ key }) => cells[key]?.before !== undefined).map((column) => `${label} ${column.label}`),
   );
   expect([framed ?? [], grid === undefined]).toEqual([expected, expected.length === 0]);
+});
+
+it.each([
+  ['a missed RTO', tieredDesign(tiered.slowFailover), /^Shop misses/, /^If H[12] fails, Shop /],
+  ['a missed RPO', tieredDesign(tiered.oldBackup), /^Shop misses/, /is lost, Shop /],
+  ['met targets', shop, /^Shop meets/, /is lost, Shop /],
+  ['a storage', tieredDesign({ ...tiered.noTiers, ...tiered.noCopy }), /loss of SAN/, /^If SAN is lost/],
+  ['nodes', tieredDesign({ ...tiered.noTiers, ...tiered.noCopy, ...tiered.smallNodes }), /^Does not/, /^If H\d fails/],
+])('selects the cell of a headline about %s', (_, design, headline, card) => {
+  const page = failuresPageOf(design);
+  expect([page.verdict.title, page.card?.title]).toEqual([
+    expect.stringMatching(headline),
+    expect.stringMatching(card),
+  ]);
 });
 
 describe('several failures at once', () => {

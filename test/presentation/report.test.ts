@@ -123,7 +123,7 @@ group Files { owner = HV-01  physical_disk Data { ${more} }  generic_service Sha
     [
       'the downtime after each failure',
       designOf(3, ['4GB', '4GB']),
-      /^\| Downtime \| Patch night \| HV-01 \| HV-02 \|.*\n.*\n\| VM1 \| · \| 6m \| · \|.* △ \w+ \|$/m,
+      /^\| Downtime \| Patch night \| node HV-01 \| node HV-02 \|.*\n.*\n\| VM1 \| · \| 6m \| · \|.* △ \w+ \|$/m,
     ],
     ['a sign for a red cell', designOf(2, ['29GB', '4GB']), /^\| VM1 \|[^|]*\| ✖ /m],
     ['a red member of a row that is not red', inApplication, /^\| App \|[^✖]*\n\| ↳ VM\d \|.*✖/m],

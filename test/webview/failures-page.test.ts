@@ -107,6 +107,16 @@ describe.skipIf(!hasBrowser)('the page Failures (needs scripts/workbench)', () =
     await expect.poll(() => countOf(page, 'thead th')).toBe(folded);
   });
 
+  it.each([
+    [540, 0],
+    [300, 1],
+  ])('fills a page of %i px, and has %i rows of slanted headings', async (width, slanted) => {
+    const page = await open(failuresPageOf(shop), undefined, width);
+    await expect.poll(() => countOf(page, '.slanted')).toBe(slanted);
+    expect((await page.locator('[role=grid]').boundingBox())?.width).toBeGreaterThan(0.75 * width);
+    expect(await page.locator('.grid-scroller').evaluate((own) => own.scrollWidth - own.clientWidth)).toBe(0);
+  });
+
   it('switches to the lost data, and keeps its selection', async () => {
     const page = await open(failuresPageOf(shop));
     await page.getByRole('button', { name: 'Lost data' }).click();

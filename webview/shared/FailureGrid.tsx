@@ -1,10 +1,10 @@
 /** The grid of failures: a row for each application or service, and a column for each failure. */
 import type { VNode } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { ColumnView, GridFigure, GridView, RowView } from '../../src/protocol/grid';
-import { cellAt, fitColumns, type ShownGroup, toneLegend } from '../../src/protocol/grid-cells';
+import { cellAt, type ShownGroup, toneLegends } from '../../src/protocol/grid-cells';
 import { LinkButton } from './controls';
-import { gridSizes, moveFocus } from './failure-grid-layout';
+import { type GridLayout, layOutGrid, moveFocus } from './failure-grid-layout';
 import { Icon } from './icons';
 import { useViewport } from './measure';
 import './failure-grid.css';
@@ -40,17 +40,16 @@ function toggled(keys: ReadonlySet<string>, key: string): ReadonlySet<string> {
 }
 
 interface HeadProps {
-  readonly groups: readonly ShownGroup[];
-  readonly height: number;
+  readonly layout: GridLayout;
   readonly figure: GridFigure;
   readonly onFigure: (figure: GridFigure) => void;
   readonly onOpen: (key: string) => void;
 }
 
-function Head({ groups, height, figure, onFigure, onOpen }: HeadProps): VNode {
+function Head({ layout: { groups, slanted }, figure, onFigure, onOpen }: HeadProps): VNode {
   return (
-    <thead>
-      <tr style={{ height: `${height}px` }}>
+    <thead class={slanted && 'slanted'}>
+      <tr style={{ height: slanted && `${slanted.height}px` }}>
         <td class="figures">
           {figureLabels.map(([own, label]) => (
             <button key={own} type="button" aria-pressed={own === figure} onClick={() => onFigure(own)}>
@@ -104,24 +103,31 @@ function RowHead({ row, isOpen, onToggle }: RowHeadProps): VNode {
   );
 }
 
-function Legend({ grid, onFold }: { readonly grid: GridView; readonly onFold: (() => void) | undefined }): VNode {
+interface LegendProps {
+  readonly grid: GridView;
+  readonly figure: GridFigure;
+  readonly onFold: (() => void) | undefined;
+}
+
+function Legend({ grid, figure, onFold }: LegendProps): VNode {
   const [showsHarmless, setShowsHarmless] = useState(false);
   const { harmless } = grid;
   return (
     <>
       <p class="grid-legend">
-        {toneLegend.map(([tone, text]) => (
+        {toneLegends[figure].map(([tone, text]) => (
           <span key={tone}>
             <i data-tone={tone} />
             {text}
           </span>
         ))}
-        {grid.rows.some(({ cells }) => Object.values(cells).some(({ losesData }) => losesData)) && (
-          <span>
-            <i data-tone="none" data-loss />
-            loses data
-          </span>
-        )}
+        {figure === 'downtime' &&
+          grid.rows.some(({ cells }) => Object.values(cells).some(({ losesData }) => losesData)) && (
+            <span>
+              <i data-tone="none" data-loss />
+              loses data
+            </span>
+          )}
         <span class="space" />
         {onFold && <LinkButton onClick={onFold}>Fold Columns</LinkButton>}
         {harmless && <LinkButton onClick={() => setShowsHarmless(!showsHarmless)}>{harmless.title}</LinkButton>}
@@ -146,8 +152,9 @@ export function FailureGrid({ grid, isComparison = false, selected, onSelect, on
     { row, isMember: false },
     ...(isOpen(row) ? row.members.map((member) => ({ row: member, isMember: true })) : []),
   ]);
-  const sizes = gridSizes(grid, width || window.innerWidth - 32);
-  const groups = fitColumns(grid, sizes.maxColumns, openedKinds);
+  const space = width || window.innerWidth - 32;
+  const layout = useMemo(() => layOutGrid(grid, space, openedKinds), [grid, space, openedKinds]);
+  const { groups } = layout;
   const openKind = (key: string): void => setOpenedKinds(toggled(openedKinds, key));
   // The button of a folded column is gone when it has opened, and would take the focus with it.
   useLayoutEffect(() => {
@@ -179,6 +186,7 @@ export function FailureGrid({ grid, isComparison = false, selected, onSelect, on
           <td
             key={column.key}
             class={index === 0 ? 'first' : undefined}
+            style={{ '--column-size': `${layout.widthOf(column)}px` }}
             tabIndex={isEntry ? 0 : -1}
             aria-selected={onSelect && isSelected}
             aria-label={sentence}
@@ -206,13 +214,11 @@ export function FailureGrid({ grid, isComparison = false, selected, onSelect, on
         <table
           role="grid"
           aria-label="What each failure does"
-          style={{
-            '--label-width': `${sizes.labelWidthBeside(groups.flatMap(({ columns }) => columns).length)}px`,
-            marginRight: `${sizes.overhang}px`,
-          }}
+          data-large={layout.hasLargeText || undefined}
+          style={{ '--label-width': `${layout.labelWidth}px`, marginRight: `${layout.slanted?.overhang ?? 0}px` }}
           onKeyDown={moveFocus}
         >
-          <Head groups={groups} height={sizes.headHeight} figure={figure} onFigure={showFigure} onOpen={openKind} />
+          <Head layout={layout} figure={figure} onFigure={showFigure} onOpen={openKind} />
           <tbody>
             {rows.map(({ row, isMember }, index) => (
               <tr key={row.key} class={isMember ? 'member' : undefined}>
@@ -227,7 +233,7 @@ export function FailureGrid({ grid, isComparison = false, selected, onSelect, on
           </tbody>
         </table>
       </div>
-      <Legend grid={grid} onFold={openedKinds.size > 0 ? () => setOpenedKinds(new Set()) : undefined} />
+      <Legend grid={grid} figure={figure} onFold={openedKinds.size > 0 ? () => setOpenedKinds(new Set()) : undefined} />
       {isComparison && <p class="grid-note">Cells that have changed have a frame.</p>}
     </div>
   );

@@ -1,15 +1,11 @@
-/**
- * The changes that were tried for an answer: a title, the gain and price, and what becomes worse. A row has space for all
- * three lines, so that none moves when a check ends.
- */
+/** The changes that were tried for an answer: a title, the gain, what becomes worse, and the price. */
 import type { ComponentChildren, VNode } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { withUnbrokenFigures } from '../../src/diagram/paint/text';
 import type { RemedyView } from '../../src/protocol/remedies';
 import { paragraph } from '../../src/util/text';
 import { Button, LinkButton } from './controls';
 import { Icon } from './icons';
-import { useViewport } from './measure';
 import type { ShownRemedy } from './shown-remedies';
 import './remedies.css';
 
@@ -43,55 +39,43 @@ interface RowProps extends ListProps {
   readonly remedy: ShownRemedy;
 }
 
-interface Line {
-  readonly mark: RemedyView['mark'];
-  readonly text: string;
-}
-
-/** Returns at most two lines. Without side effects, the price has the second one to itself. */
-function linesOf({ remedy, isStopped }: RowProps, isOpen: boolean): readonly Line[] {
-  const { state, then, gain, remark, sideEffects } = remedy;
-  const price: readonly Line[] = remark === '' ? [] : [{ mark: 'none', text: remark }];
-  if (state === 'unchecked') {
-    const status = isStopped ? 'Not checked for side effects.' : 'Still being checked for side effects…';
-    return [{ mark: 'none', text: status }, ...price];
-  }
-  const result = paragraph('Then:', gain ?? then);
-  if (!sideEffects) return [{ mark: remedy.mark, text: result }, ...price];
-  return [
-    { mark: remedy.mark === 'red' ? 'red' : 'none', text: paragraph(result, remark) },
-    { mark: 'amber', text: isOpen ? sideEffects.text : sideEffects.headline },
-  ];
-}
-
-function isCutOff({ scrollWidth, clientWidth }: Element): boolean {
-  return scrollWidth > clientWidth;
+/** What the check has found. A side effect takes the place of the headline, which then opens with it. */
+function Outcome({ remedy, isStopped, isOpen }: RowProps & { readonly isOpen: boolean }): VNode {
+  const { state, then, gain, cellGain, mark, sideEffects } = remedy;
+  if (state === 'unchecked')
+    return <p>{isStopped ? 'Not checked for side effects.' : 'Still being checked for side effects…'}</p>;
+  const showsHeadline = !cellGain || !sideEffects || isOpen || mark === 'red';
+  return (
+    <>
+      <p>
+        {cellGain && <span class="remedy-gain">{withUnbrokenFigures(cellGain)} </span>}
+        {showsHeadline && <Mark mark={sideEffects && mark !== 'red' ? 'none' : mark} />}
+        {showsHeadline && withUnbrokenFigures(paragraph('Then:', gain ?? then))}
+      </p>
+      {sideEffects && (
+        <p>
+          <Mark mark="amber" />
+          {withUnbrokenFigures(isOpen ? sideEffects.text : sideEffects.headline)}
+        </p>
+      )}
+    </>
+  );
 }
 
 function RemedyRow(props: RowProps): VNode {
   const { remedy, onAction, alternative } = props;
-  const { title, state, isFact, sideEffects, isOutdated = false } = remedy;
-  const row = useRef<HTMLLIElement>(null);
-  const { width } = useViewport(row);
+  const { title, state, isFact, remark, sideEffects, isOutdated = false } = remedy;
   const [isOpen, setOpen] = useState(false);
-  const [isCut, setCut] = useState(false);
-  useLayoutEffect(() => {
-    if (!isOpen) setCut([...(row.current?.querySelectorAll('b, .remedy-words') ?? [])].some(isCutOff));
-  }, [remedy, width, isOpen]);
   const point = (): void => {
     if (state === 'unchecked' && !isOutdated) onAction('pointAtRemedy', title);
   };
-  const lines = linesOf(props, isOpen);
-  const hasMore = isCut || sideEffects !== undefined;
   const verb = isFact ? 'Add' : 'Apply';
   const canApply = state !== 'unchecked' && !isOutdated;
   return (
     <li
-      ref={row}
       class={isOutdated ? 'outdated' : undefined}
       inert={isOutdated}
       data-check={state}
-      data-open={isOpen}
       onPointerEnter={point}
       onFocusIn={point}
     >
@@ -106,20 +90,14 @@ function RemedyRow(props: RowProps): VNode {
           {verb}
         </Button>
       </div>
-      {lines.map(({ mark, text }, index) => {
-        const isLast = index === lines.length - 1;
-        // The last line keeps its key, so that its links keep the focus when a check ends.
-        return (
-          <p key={isLast ? 'last' : 'first'} class="remedy-line quiet">
-            <span class="remedy-words">
-              <Mark mark={mark} />
-              {withUnbrokenFigures(text)}
-            </span>
-            {isLast && hasMore && <LinkButton onClick={() => setOpen(!isOpen)}>{isOpen ? 'Less' : 'More'}</LinkButton>}
-            {isLast && <LinkButton onClick={() => onAction('showRemedy', title)}>Show Change</LinkButton>}
-          </p>
-        );
-      })}
+      <div class="remedy-outcome quiet">
+        <Outcome {...props} isOpen={isOpen} />
+      </div>
+      <p class="remedy-price quiet">
+        {remark !== '' && <span>{withUnbrokenFigures(remark)}</span>}
+        <LinkButton onClick={() => onAction('showRemedy', title)}>Show Change</LinkButton>
+        {sideEffects && <LinkButton onClick={() => setOpen(!isOpen)}>{isOpen ? 'Less' : 'More'}</LinkButton>}
+      </p>
     </li>
   );
 }

@@ -1,47 +1,95 @@
 /** The sizes of the grid of failures, and how the keys move in it. The sizes follow failure-grid.css. */
+import { textWidth } from '../../src/diagram/paint/text';
 import type { ColumnView, GridView } from '../../src/protocol/grid';
+import { fitColumns, type ShownGroup } from '../../src/protocol/grid-cells';
 
-/** In px. A letter counts with its average width. */
-const size = { column: 26, groupGap: 3, rowLetter: 6.6, tierLetter: 5.8, headLetter: 6.2, indent: 28 } as const;
-/** Long labels are cut to `beforeFolding` if that keeps the columns from folding. */
-const labelWidths = { least: 84, beforeFolding: 116, most: 240 } as const;
+/** In px. `indent` has room for the arrow and the red mark of a row. */
+const size = { groupGap: 3, headPadding: 6, indent: 28, leastHead: 44 } as const;
+const columnWidths = { least: 26, ofLongText: 30, ofLargeText: 40, most: 72 } as const;
+/** Long labels wrap at `beforeFolding` if that keeps the columns from folding. */
+const labelWidths = { least: 84, beforeFolding: 116, most: 260 } as const;
+const fonts = { row: { size: 12 }, tier: { size: 10 }, head: { size: 11 } } as const;
 const headAngle = (55 * Math.PI) / 180;
 
-export interface GridSizes {
-  readonly labelWidthBeside: (columns: number) => number;
-  readonly headHeight: number;
-  /** How far the slanted label of the last column reaches beyond the table. */
-  readonly overhang: number;
-  readonly maxColumns: number;
+export interface GridLayout {
+  readonly groups: readonly ShownGroup[];
+  readonly labelWidth: number;
+  readonly widthOf: (column: ColumnView) => number;
+  readonly hasLargeText: boolean;
+  /** Undefined if the heads are horizontal. `overhang`: how far the last one reaches beyond the table. */
+  readonly slanted?: { readonly height: number; readonly overhang: number };
 }
 
-function longestHeadOf(columns: readonly ColumnView[]): number {
-  return Math.max(...columns.map(({ label }) => label.length * size.headLetter));
-}
+type LeastWidth = (column: ColumnView) => number;
 
 /** The members of closed rows count too, so that nothing moves when a row is opened. */
-export function gridSizes({ rows, groups }: GridView, width: number): GridSizes {
+function fullLabelWidth({ rows }: GridView): number {
   const labels = [...rows, ...rows.flatMap(({ members }) => members)].map(
-    ({ label, tier }) => size.indent + label.length * size.rowLetter + tier.length * size.tierLetter,
+    ({ label, tier }) => size.indent + textWidth(label, fonts.row) + textWidth(tier, fonts.tier),
   );
-  const fullWidth = Math.ceil(Math.min(labelWidths.most, Math.max(labelWidths.least, ...labels)));
-  const cutWidth = Math.min(fullWidth, labelWidths.beforeFolding);
+  return Math.ceil(Math.min(labelWidths.most, Math.max(labelWidths.least, ...labels)));
+}
 
-  const sizesWith = (headLengths: readonly number[]) => {
-    const overhang = Math.max(0, Math.ceil((headLengths.at(-1) ?? 0) * Math.cos(headAngle) - size.column / 3));
-    return { headLengths, overhang, space: width - overhang - groups.length * size.groupGap };
-  };
-  const unfolded = sizesWith(groups.map(({ columns }) => longestHeadOf(columns)));
-  const fits = cutWidth + groups.flatMap(({ columns }) => columns).length * size.column <= unfolded.space;
-  const { headLengths, overhang, space } = fits
-    ? unfolded
-    : sizesWith(groups.map(({ columns, folded }) => longestHeadOf(folded ? [...columns, folded] : columns)));
+/** Of all texts, only one like `78m+` needs more than the least width. */
+function widthOfCells({ rows }: GridView): LeastWidth {
+  const cells = [...rows, ...rows.flatMap(({ members }) => members)].flatMap((row) => Object.entries(row.cells));
+  const isLong = (text: string): boolean => text.length > 3 && text.endsWith('+');
+  const long = new Set(cells.filter(([, { downtime }]) => isLong(downtime.text)).map(([key]) => key));
+  return ({ key }) => (long.has(key) ? columnWidths.ofLongText : columnWidths.least);
+}
+
+/** A horizontal head wraps between its words. */
+function widthOfHead({ label }: ColumnView): number {
+  return Math.ceil(size.headPadding + Math.max(...label.split(' ').map((word) => textWidth(word, fonts.head))));
+}
+
+function totalWidth(groups: readonly ShownGroup[], widthOf: LeastWidth): number {
+  return groups
+    .flatMap(({ columns }) => columns)
+    .reduce((sum, own) => sum + widthOf(own), groups.length * size.groupGap);
+}
+
+/** Widens the narrowest columns until they fill `space`. */
+function grownColumns(
+  groups: readonly ShownGroup[],
+  leastOf: LeastWidth,
+  space: number,
+): Pick<GridLayout, 'widthOf' | 'hasLargeText'> {
+  const atLeast = (width: number) => (column: ColumnView) => Math.max(width, leastOf(column));
+  let width: number = columnWidths.most;
+  while (width > columnWidths.least && totalWidth(groups, atLeast(width)) > space) width -= 1;
+  return { widthOf: atLeast(width), hasLargeText: width >= columnWidths.ofLargeText };
+}
+
+function slantOf(groups: readonly ShownGroup[]): NonNullable<GridLayout['slanted']> {
+  const lengths = groups.flatMap(({ columns }) => columns.map(({ label }) => textWidth(label, fonts.head)));
+  const reaches = lengths.map(
+    (length, index) => length * Math.cos(headAngle) - (lengths.length - index - 2 / 3) * columnWidths.least,
+  );
   return {
-    labelWidthBeside: (columns) => Math.max(cutWidth, Math.min(fullWidth, space - columns * size.column)),
-    headHeight: Math.ceil(Math.max(44, 14 + Math.max(0, ...headLengths) * Math.sin(headAngle))),
-    overhang,
-    maxColumns: Math.floor((space - cutWidth) / size.column),
+    height: Math.ceil(Math.max(size.leastHead, 14 + Math.max(0, ...lengths) * Math.sin(headAngle))),
+    overhang: Math.ceil(Math.max(0, ...reaches)),
   };
+}
+
+/** `opened` has the keys of the folded columns that the user has opened. */
+export function layOutGrid(grid: GridView, width: number, opened: ReadonlySet<string>): GridLayout {
+  const fullLabel = fullLabelWidth(grid);
+  const leastLabel = Math.min(fullLabel, labelWidths.beforeFolding);
+  const ofCells = widthOfCells(grid);
+  const spareBeside = (shown: readonly ShownGroup[]): number =>
+    width - slantOf(shown).overhang - totalWidth(shown, ofCells);
+
+  let maxColumns = Math.floor(width / columnWidths.least);
+  while (maxColumns > 0 && spareBeside(fitColumns(grid, maxColumns, opened)) < leastLabel) maxColumns -= 1;
+  const groups = fitColumns(grid, maxColumns, opened);
+
+  const withHead: LeastWidth = (column) => Math.max(ofCells(column), widthOfHead(column));
+  if (fullLabel + totalWidth(groups, withHead) <= width)
+    return { groups, labelWidth: fullLabel, ...grownColumns(groups, withHead, width - fullLabel) };
+  const slanted = slantOf(groups);
+  const labelWidth = Math.max(leastLabel, Math.min(fullLabel, spareBeside(groups)));
+  return { groups, labelWidth, slanted, ...grownColumns(groups, ofCells, width - slanted.overhang - labelWidth) };
 }
 
 const steps: Readonly<Record<string, readonly [rows: number, columns: number]>> = {

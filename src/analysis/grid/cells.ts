@@ -31,6 +31,8 @@ export interface CellFigure {
 interface CellBase {
   readonly service: Member;
   readonly tone: Tone;
+  /** Judges only the lost data, by the RPO. */
+  readonly dataLossTone: Tone;
   readonly figures: Readonly<Record<FigureName, CellFigure>>;
   readonly isUnrecoverable: boolean;
 }
@@ -129,7 +131,8 @@ export function failureCellOf(
   const figures = { downtime: figureOf(downtime, 'downtime'), dataLoss: figureOf(dataLoss, 'dataLoss') };
 
   const statuses = [downtime.status, dataLoss.status];
-  const missesTarget = tier !== undefined && isCoveredByTargets(faults) && statuses.some(isMissed);
+  const hasTargets = tier !== undefined && isCoveredByTargets(faults);
+  const missesTarget = hasTargets && statuses.some(isMissed);
   const isRequiredLoss = isRequired(cluster, faults) && cases.some(({ isDown }) => isDown);
   const allowedLoss_ms = tier ? targets.rpo_ms : (strictestTargets(cluster)[scope].get(service)?.rpo_ms ?? 0);
   const isFine =
@@ -140,10 +143,17 @@ export function failureCellOf(
   if (missesTarget || isRequiredLoss) tone = 'red';
   else if (isFine) tone = isAffected ? 'green' : 'none';
   const isUnrecoverable = downtime.option.method === 'unrecoverable';
+
+  let dataLossTone: Tone = 'amber';
+  const lost = figures.dataLoss;
+  const isLossKnown = !isUnrecoverable && !lost.isLowerBound && lost.ms < Infinity;
+  if (hasTargets && (isUnrecoverable || isMissed(dataLoss.status))) dataLossTone = 'red';
+  else if (isLossKnown && lost.ms <= allowedLoss_ms) dataLossTone = lost.ms > 0 ? 'green' : 'none';
   return {
     kind: 'failure',
     service,
     tone,
+    dataLossTone,
     figures,
     isUnrecoverable,
     faults,
@@ -165,6 +175,7 @@ export function nightCellOf(night: PatchNight, service: Member, interruption: Ni
     kind: 'night',
     service,
     tone: isGrave ? 'amber' : 'green',
+    dataLossTone: 'none',
     figures: { downtime: { ms: longest_ms, isLowerBound: night.isCutOff }, dataLoss: { ms: 0, isLowerBound: false } },
     isUnrecoverable: false,
     interruption,
@@ -172,7 +183,7 @@ export function nightCellOf(night: PatchNight, service: Member, interruption: Ni
 }
 
 /** Orders cells by their color, and then by whether they are recoverable. */
-export function gravityClassOf({ tone, isUnrecoverable }: GridCell): number {
+function gravityClassOf({ tone, isUnrecoverable }: GridCell): number {
   return 2 * tones.indexOf(tone) + Number(isUnrecoverable);
 }
 
@@ -201,14 +212,10 @@ export function longestCellFirst(left: GridCell, right: GridCell): number {
   );
 }
 
-function missesRpo(cell: GridCell): boolean {
-  return cell.kind === 'failure' && cell.tone === 'red' && isMissed(cell.dataLoss.status);
-}
-
-/** Returns the cell that loses most data. One that misses its RPO comes before any that does not. */
+/** Returns the cell that loses most data, among those whose loss has the gravest color. */
 export function mostLosingOf<Cell extends GridCell>(cells: readonly [Cell, ...Cell[]]): Cell {
   const order = (left: Cell, right: Cell): number =>
-    Number(missesRpo(right)) - Number(missesRpo(left)) ||
+    tones.indexOf(right.dataLossTone) - tones.indexOf(left.dataLossTone) ||
     largerFirst(left.figures.dataLoss, right.figures.dataLoss) ||
     gravestCellFirst(left, right);
   return cells.reduce((most, cell) => (order(cell, most) < 0 ? cell : most));

@@ -9,21 +9,39 @@ import { formatFigure } from '../../analysis/targets/wording';
 import { formatAtLeast, formatRoundedUp } from '../../model/duration';
 import { formatList, paragraph } from '../../util/text';
 
-/** Each unit is used up to this many of it. */
+/** Each unit is used up to this many of it. `word` is its form in a sentence. */
 const units = [
-  { unit: 's', ms: 1000, most: 59 },
-  { unit: 'm', ms: 60_000, most: 99 },
-  { unit: 'h', ms: 3_600_000, most: 47 },
-  { unit: 'd', ms: 86_400_000, most: Infinity },
+  { unit: 's', word: 's', ms: 1000, most: 99 },
+  { unit: 'm', word: 'min', ms: 60_000, most: 99 },
+  { unit: 'h', word: 'h', ms: 3_600_000, most: 47 },
+  { unit: 'd', word: 'd', ms: 86_400_000, most: Infinity },
 ] as const;
 
-/** Returns `39s`, `6m`, `3h+` or `?`. A time is rounded up, and a lower bound down. */
-export function formatShort({ ms, isLowerBound }: CellFigure): string {
+/** Rounds a time up, to a tenth of its unit if a whole one would add a tenth or more. A lower bound is rounded down. */
+function rounded({ ms, isLowerBound }: CellFigure): (typeof units)[number] & { readonly count: number } {
   const round = isLowerBound ? Math.floor : Math.ceil;
-  const { unit, ms: size } = units.find((own) => round(ms / own.ms) <= own.most) ?? units[3];
-  const count = round(ms / size);
-  if (isLowerBound) return count > 0 ? `${count}${unit}+` : '?';
+  const unit = units.find((own) => round(ms / own.ms) <= own.most) ?? units[3];
+  const whole = round(ms / unit.ms);
+  const addsTooMuch = 10 * whole * unit.ms >= 11 * ms;
+  return { ...unit, count: addsTooMuch ? Math.ceil((10 * ms) / unit.ms) / 10 : whole };
+}
+
+/** Returns `39s`, `6m`, `2.1h`, `3h+` or `?`. */
+export function formatShort(figure: CellFigure): string {
+  const { count, unit } = rounded(figure);
+  if (figure.isLowerBound) return count > 0 ? `${count}${unit}+` : '?';
   return count > 0 ? `${count}${unit}` : '';
+}
+
+/** Returns the figure of a cell as it stands in a sentence: `73 min` for `73m`. Without a cell, the service keeps running. */
+export function spelledCellText(cell: GridCell | undefined, figure: FigureName): string {
+  const text = cell ? cellText(cell, figure) : '';
+  if (!cell || text === '') return figure === 'downtime' ? 'no outage' : 'none';
+  if (text === 'lost') return figure === 'downtime' ? 'lost' : 'all';
+  if (text === 'down') return 'stays down';
+  if (text === '?') return 'unknown';
+  const { count, word } = rounded(cell.figures[figure]);
+  return paragraph(cell.figures[figure].isLowerBound && 'at least', `${count} ${word}`);
 }
 
 /** Returns the text of a cell; empty for a dot. `isOff`: its service is meant to be off. */

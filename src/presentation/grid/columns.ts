@@ -26,15 +26,8 @@ const placeOfKind: Readonly<Record<ColumnKind, number>> = {
   site: 13,
 };
 
-const maxLabelLength = 18;
-
-/** Leaves out the middle of a long label, because names that are alike differ at their end. */
-function shortened(label: string): string {
-  const letters = Array.from(label);
-  if (letters.length <= maxLabelLength) return label;
-  const half = maxLabelLength / 2;
-  return `${letters.slice(0, half - 1).join('')}…${letters.slice(-half).join('')}`;
-}
+/** A longer label of several failures only counts them. */
+const maxCombinationLength = 24;
 
 function isFaultKind(kind: ColumnKind): kind is FaultKind {
   return kind !== 'at_rest' && kind !== 'patch_night' && kind !== 'combination';
@@ -47,7 +40,9 @@ function formatKindCount(count: number, kind: FaultKind): string {
 function labelOf({ kind, faults }: GridColumn): string {
   if (kind === 'patch_night') return 'Patch night';
   if (kind === 'at_rest') return 'No failure';
-  return kind === 'witness' ? 'Witness' : faults.map(({ name }) => name).join(' + ');
+  if (kind === 'witness') return 'Witness';
+  const names = faults.map(({ name }) => name).join(' + ');
+  return kind === 'combination' && names.length > maxCombinationLength ? `${faults.length} failures at once` : names;
 }
 
 function unknownCell(sentence: string): CellView {
@@ -62,7 +57,8 @@ function columnView(cluster: Cluster, column: GridColumn): ColumnView {
     const otherwise = unknownCell(`The ${label} are too many to fail each of them.`);
     return { key, label, condition: `If one of ${label} fails`, otherwise };
   }
-  const view = { key, label: shortened(labelOf(column)), condition: describeColumn(kind, faults) };
+  const isNamed = isFaultKind(kind) && kind !== 'witness';
+  const view = { key, label: labelOf(column), condition: describeColumn(kind, faults), ...(isNamed && { kind }) };
   if (gap === 'on_request')
     return { ...view, otherwise: unknownCell('The patch night of a large design is only calculated on request.') };
   if (gap === 'incomplete')

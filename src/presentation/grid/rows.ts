@@ -1,5 +1,5 @@
 /** Decides which services get a row of the grid, which share one, and in which order. */
-import { longestCellFirst, type GridCell, gravityClassOf } from '../../analysis/grid/cells';
+import { type GridCell, isTurnedOff, longestCellFirst } from '../../analysis/grid/cells';
 import { tableServices } from '../../analysis/grid/recovery-table';
 import { type Member, membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
@@ -47,26 +47,37 @@ function sharedRow(services: readonly Member[], areOthers: boolean): GridRow {
   return { label: labelOfShared(services, areOthers), services, members: services, isShared: true };
 }
 
-/** Gives a row to each of the first `count` services. The rest share one, unless only one is left. */
-function rowsWithRest(cluster: Cluster, sorted: readonly Member[], count: number, followsRows: boolean): GridRow[] {
-  const own = sorted.length <= count + 1 ? sorted : sorted.slice(0, count);
+/** Fills `places` rows. If there are more services, the last row has the rest. */
+function rowsWithRest(cluster: Cluster, sorted: readonly Member[], places: number, followsRows: boolean): GridRow[] {
+  const own = sorted.length <= places ? sorted : sorted.slice(0, places - 1);
   const rest = sorted.slice(own.length);
   const rows = own.map((service) => ownRow(cluster, service));
   return rest.length > 0 ? [...rows, sharedRow(rest, followsRows || own.length > 0)] : rows;
 }
 
-/** Returns the rows of some services: the gravest first, and the rest in one row if there are too many. */
-export function listedRows(cluster: Cluster, services: readonly Member[], gravestOf: GravestOf): readonly GridRow[] {
-  return rowsWithRest(cluster, gravestServiceFirst(services, gravestOf), maxRows - 1, false);
+/** What is off comes last. It shares no row with what runs, whose cells it would hide. */
+function rowsInPlaces(
+  cluster: Cluster,
+  sorted: readonly Member[],
+  places: number,
+  followsRows: boolean,
+): readonly GridRow[] {
+  const off = sorted.filter((service) => isTurnedOff(cluster, service));
+  const running = sorted.filter((service) => !isTurnedOff(cluster, service));
+  const placesOfRunning = Math.max(1, off.length > 0 ? places - 1 : places);
+  const runningRows = rowsWithRest(cluster, running, placesOfRunning, followsRows);
+  const offRows = rowsWithRest(
+    cluster,
+    off,
+    Math.max(1, places - runningRows.length),
+    followsRows || running.length > 0,
+  );
+  return [...runningRows, ...offRows];
 }
 
-/** Counts the first services that are red, or graver than all that do not fit. Equal ones would only repeat a row. */
-function countGravest(sorted: readonly Member[], freeRows: number, gravestOf: GravestOf): number {
-  const firstLeftOut = sorted[freeRows];
-  const usual = firstLeftOut && gravestOf(firstLeftOut);
-  const standsOut = (cell: GridCell | undefined): boolean =>
-    cell !== undefined && (cell.tone === 'red' || !usual || gravityClassOf(cell) > gravityClassOf(usual));
-  return sorted.slice(0, freeRows).filter((service) => standsOut(gravestOf(service))).length;
+/** Returns the rows of some services: the gravest first, and the rest in one row if there are too many. */
+export function listedRows(cluster: Cluster, services: readonly Member[], gravestOf: GravestOf): readonly GridRow[] {
+  return rowsInPlaces(cluster, gravestServiceFirst(services, gravestOf), maxRows, false);
 }
 
 /** Returns the rows of a whole design: its applications, and then the services that belong to none. */
@@ -77,7 +88,5 @@ export function designRows(cluster: Cluster, gravestOf: GravestOf): readonly Gri
     tableServices(cluster).filter((service) => !inApplications.has(service)),
     gravestOf,
   );
-  const freeRows = Math.max(1, maxRows - applications.length);
-  const count = others.length <= freeRows ? freeRows : countGravest(others, freeRows - 1, gravestOf);
-  return [...applications, ...rowsWithRest(cluster, others, count, applications.length > 0)];
+  return [...applications, ...rowsInPlaces(cluster, others, maxRows - applications.length, applications.length > 0)];
 }

@@ -29,6 +29,9 @@ type ShownColumns = Omit<FailureGrid, 'redundant'>;
 type PlacedCell = GridCell & { readonly column: GridColumn };
 type SomeCells = readonly [PlacedCell, ...PlacedCell[]];
 
+/** Checks whether the headline above the grid is about a cell. */
+export type IsInHeadline = (service: Member, column: GridColumn) => boolean;
+
 /** A cell that a change has altered, and what it was. */
 interface Change {
   readonly column: GridColumn;
@@ -71,9 +74,18 @@ class GridViewBuilder {
   };
 
   /** `opens` selects the members that a row opens into. */
-  view(rows: readonly GridRow[], opens: (member: Member) => boolean = () => true): GridView {
+  view(
+    rows: readonly GridRow[],
+    opens: (member: Member) => boolean = () => true,
+    isInHeadline: IsInHeadline = () => true,
+  ): GridView {
     const views = rows.map((row, index) => this.#rowView(row, this.#keyOf(row, index), opens));
-    const gravest = this.#gravestPlace(rows, views);
+    const runs = (service: Member): boolean => !isTurnedOff(this.#grid.cluster, service);
+    const gravest =
+      this.#gravestPlace(rows, (service, column) => runs(service) && isInHeadline(service, column)) ??
+      this.#gravestPlace(rows, isInHeadline) ??
+      this.#gravestPlace(rows, runs) ??
+      this.#gravestPlace(rows, () => true);
     return { groups: columnGroups(this.#grid), rows: views, ...(gravest && { gravest }) };
   }
 
@@ -81,10 +93,11 @@ class GridViewBuilder {
     return first && !isShared ? serviceKeyOf(first) : `shared ${index}`;
   }
 
-  #gravestPlace(rows: readonly GridRow[], views: readonly RowView[]): GridView['gravest'] {
-    const places = rows.flatMap(({ services }, index) => {
-      const [first, ...others] = services.flatMap((service) => this.gravestOf(service) ?? []);
-      return first ? { cell: gravestOf([first, ...others], longestCellFirst), row: views[index]?.key ?? '' } : [];
+  #gravestPlace(rows: readonly GridRow[], isWanted: IsInHeadline): GridView['gravest'] {
+    const places = rows.flatMap((row, index) => {
+      const cells = row.services.flatMap((service) => this.#cells.get(service) ?? []);
+      const [first, ...others] = cells.filter(({ service, column }) => isWanted(service, column));
+      return first ? { cell: gravestOf([first, ...others], longestCellFirst), row: this.#keyOf(row, index) } : [];
     });
     const [place] = places.toSorted((left, right) => longestCellFirst(left.cell, right.cell));
     return place && { row: place.row, column: place.cell.column.key };
@@ -144,11 +157,9 @@ class GridViewBuilder {
     const { column, service } = cell;
     const isOff = isTurnedOff(this.#grid.cluster, service);
     const outcome = `${describeColumn(column.kind, column.faults)}, ${describeCell(cell, isOff)}.`;
-    const text = cellText(cell, figure, isOff);
     return {
-      text,
-      // A color for the downtime would read as a loss of data.
-      tone: figure === 'dataLoss' && text === '' ? 'none' : cell.tone,
+      text: cellText(cell, figure, isOff),
+      tone: figure === 'dataLoss' ? cell.dataLossTone : cell.tone,
       sentence: paragraph(outcome, describeBrokenRequirement(cell), remark),
       address: { service: serviceKeyOf(service), column: column.key },
     };
@@ -156,10 +167,14 @@ class GridViewBuilder {
 }
 
 /** Returns the grid of a whole design. `opensRows`: whether its rows get the members that they open into. */
-export function gridView({ cluster, columns, redundant }: FailureGrid, opensRows = true): GridView {
+export function gridView(
+  { cluster, columns, redundant }: FailureGrid,
+  opensRows = true,
+  isInHeadline?: IsInHeadline,
+): GridView {
   const harmless = describeWithoutColumn(columns.filter(stopsNothing), redundant);
   const builder = new GridViewBuilder({ cluster, columns: columns.filter((column) => !stopsNothing(column)) });
-  const view = builder.view(designRows(cluster, builder.gravestOf), () => opensRows);
+  const view = builder.view(designRows(cluster, builder.gravestOf), () => opensRows, isInHeadline);
   return { ...view, ...(harmless && { harmless }) };
 }
 

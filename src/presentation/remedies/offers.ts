@@ -40,6 +40,7 @@ export type OfferSearch = RemedySearch<UncheckedOffer>;
 export interface RemedyHeadline extends MarkedAnswer {
   /** What has improved, if the headline does not show it. */
   readonly gain?: string;
+  readonly cellGain?: RemedyView['cellGain'];
 }
 
 /** Returns the headline that the command or page gives for a changed design, as a sentence. */
@@ -101,13 +102,13 @@ export function* offerRemedies<Answer>(
 
   function* check(found: TriedChange<Answer>, { view, files }: RemedyOffer): Work<RemedyOffer> {
     const effects = yield* findSideEffects(today.design, found.design);
-    const { mark, text, gain: hiddenGain } = yield* headlineOf(found);
+    const { mark, text, gain: hiddenGain, cellGain } = yield* headlineOf(found);
     if (view.passes === trial.passes(today.answer)) todaysHeadline ??= yield* headlineOf(today);
     const [change] = changedProblems(trial.problemsOf(today.answer), trial.problemsOf(found.answer));
     const gain = text === todaysHeadline?.text && change ? describeGain(change) : hiddenGain;
     const sideEffects = describeSideEffects(found.design.cluster, effects);
     const state = effects.some((effect) => demotesRemedy(effect, found.remedy)) ? 'harmful' : 'checked';
-    return { view: { ...view, then: text, mark, gain, sideEffects, state }, files };
+    return { view: { ...view, then: text, mark, gain, sideEffects, state, ...(cellGain && { cellGain }) }, files };
   }
 
   for (const { found, ...progress } of findRemedies(today, trial)) {

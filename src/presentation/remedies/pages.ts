@@ -22,7 +22,8 @@ import { questionViews } from '../questions/view';
 import { targetsView } from '../targets/table';
 import { describeDesignErrors, verdictOnTargets } from '../targets/verdict';
 import { withIgnoredValues } from '../tolerance/design-verdict';
-import { calculateAndOfferRemedies, type OfferSearch, withQuestionCount } from './offers';
+import { describeCellGain } from './cell-gain';
+import { calculateAndOfferRemedies, type HeadlineOf, type OfferSearch, withQuestionCount } from './offers';
 
 function headlineOfVerdict({ state, title }: { readonly state: string; readonly title: string }): MarkedAnswer {
   return { mark: markOfState(state), text: `${title}.` };
@@ -46,6 +47,14 @@ function* failuresHeadline({ design }: AnsweredDesign<unknown>): Work<MarkedAnsw
   return { mark, text: `${headline}.` };
 }
 
+function withCellGain<Answer>(today: Design, headlineOf: HeadlineOf<Answer>): HeadlineOf<Answer> {
+  return function* (changed) {
+    const headline = yield* headlineOf(changed);
+    if (changed.design === today) return headline;
+    return { ...headline, cellGain: yield* describeCellGain(today.cluster, changed.design.cluster) };
+  };
+}
+
 function maintenanceRemedies(design: Design, order: MaintenanceRequest['order']): OfferSearch {
   const requestFor = (cluster: Cluster): MaintenanceRequest => ({
     ...maintenanceSettingsOf(cluster),
@@ -62,9 +71,9 @@ function maintenanceRemedies(design: Design, order: MaintenanceRequest['order'])
 export function pageRemedies(design: Design, question: RemedyQuestion): OfferSearch {
   switch (question.page) {
     case 'tolerance':
-      return calculateAndOfferRemedies(design, verificationTrial(), failuresHeadline);
+      return calculateAndOfferRemedies(design, verificationTrial(), withCellGain(design, failuresHeadline));
     case 'targets':
-      return calculateAndOfferRemedies(design, targetsTrial, targetsHeadline);
+      return calculateAndOfferRemedies(design, targetsTrial, withCellGain(design, targetsHeadline));
     case 'maintenance':
       return maintenanceRemedies(design, question.order);
   }

@@ -1,7 +1,8 @@
 /** The grid of failures on paper, where nothing opens and there may be no color: as HTML, and as a table for Markdown. */
 import { element as h, type Tree } from '../../diagram/paint/tree';
 import type { CellFace, CellTone, ColumnView, RowView } from '../../protocol/grid';
-import { cellAt, fitColumns, toneLegend } from '../../protocol/grid-cells';
+import { cellAt, fitColumns, toneLegends } from '../../protocol/grid-cells';
+import { paragraph } from '../../util/text';
 import type { ReportGrid, ReportTable } from './document';
 
 /** So many fit on A4, beside the names of the rows. */
@@ -42,6 +43,11 @@ function printedGrid({ view, figure }: ReportGrid): PrintedGrid {
   return { groups, rows: view.rows.filter(isShown).flatMap((row) => withHiddenRed(row, view.rows)), faceAt };
 }
 
+/** Paper has no hover that would say what `Main` is. */
+function columnHead({ kind, label }: ColumnView): string {
+  return paragraph(kind, label);
+}
+
 function rowHead({ row: { label, tier }, isMember }: PrintedRow): Tree {
   const name = [label, ...(tier === '' ? [] : [' ', h('small', {}, [tier])])];
   return h('th', { scope: 'row', class: isMember ? 'member' : undefined }, name);
@@ -53,7 +59,7 @@ export function gridTree(grid: ReportGrid): Tree {
     group.map((column, index) => ({ column, style: index === 0 ? 'first' : undefined })),
   );
   const heads = columns.map(({ column, style }) =>
-    h('th', { scope: 'col', class: style, title: column.condition }, [h('span', {}, [column.label])]),
+    h('th', { scope: 'col', class: style, title: column.condition }, [h('span', {}, [columnHead(column)])]),
   );
   const cellsOf = (row: RowView): readonly Tree[] =>
     columns.map(({ column, style }) => {
@@ -68,7 +74,7 @@ export function gridTree(grid: ReportGrid): Tree {
       rows.map((printed) => h('tr', {}, [rowHead(printed), ...cellsOf(printed.row)])),
     ),
   ]);
-  const legend = toneLegend.map(([tone, text]) => h('span', { 'data-tone': tone }, [text]));
+  const legend = toneLegends[grid.figure].map(([tone, text]) => h('span', { 'data-tone': tone }, [text]));
   return h('div', { class: 'grid' }, [h('div', { class: 'scroll' }, [table]), h('p', {}, legend)]);
 }
 
@@ -77,7 +83,7 @@ export function gridTable(grid: ReportGrid): ReportTable {
   const columns = groups.flat();
   const textOf = ({ text, tone }: CellFace): string => `${markdownSigns[tone]} ${text || '·'}`.trim();
   return {
-    head: [figureTitles[grid.figure], ...columns.map(({ label }) => label)],
+    head: [figureTitles[grid.figure], ...columns.map(columnHead)],
     numbers: [],
     rows: rows.map(({ row, isMember }) => [
       `${isMember ? '↳ ' : ''}${row.label}${row.tier && ` (${row.tier})`}`,
@@ -87,6 +93,6 @@ export function gridTable(grid: ReportGrid): ReportTable {
 }
 
 /** Says what the signs of `gridTable` mean. */
-export const gridTableLegend = toneLegend
-  .map(([tone, text]) => `${markdownSigns[tone] || 'No sign'}: ${text}.`)
-  .join(' ');
+export function gridTableLegend({ figure }: ReportGrid): string {
+  return toneLegends[figure].map(([tone, text]) => `${markdownSigns[tone] || 'No sign'}: ${text}.`).join(' ');
+}

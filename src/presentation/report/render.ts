@@ -222,7 +222,7 @@ function sectionLines(section: ReportSection, level: number): readonly string[] 
   const links = pagesOf(steps).map((page) => `[${page.title}](${page.url})`);
   const body = [
     ...(lead ? [plain(lead), ''] : []),
-    ...(grid ? [...tableLines(gridTable(grid)), gridTableLegend, ''] : []),
+    ...(grid ? [...tableLines(gridTable(grid)), gridTableLegend(grid), ''] : []),
     ...tablesOf([...tables, ...present(diagramTable)]).flatMap(tableLines),
     ...(note ? [plain(note), ''] : []),
     ...(list.length > 0 ? [...list.map((text) => `- ${plain(text)}`), ''] : []),

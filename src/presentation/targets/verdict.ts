@@ -197,6 +197,14 @@ export function describeDesignErrors(findings: readonly Finding[]): readonly str
   return length > 0 ? [`The design has ${formatCount(length, 'error')}, so it may not work as simulated.`] : [];
 }
 
+/** Checks whether the verdict on the targets is the headline, rather than `tolerance`, the verdict on the failures. */
+export function targetsLead(targets: DesignVerdict, tolerance: DesignVerdict, failures: DesignFailures): boolean {
+  const losesNode = failures.results.some(
+    (result) => result.fault.kind === 'node' && (isFatal(result) || isUntested(result)),
+  );
+  return targets.mark === 'red' || (tolerance.mark !== 'red' && !tolerance.hasUntestedRequirement && !losesNode);
+}
+
 /** Returns the verdict that a design with tiers leads with. It is only green if the design also survives its nodes. */
 export function leadingVerdict(
   cluster: Cluster,
@@ -207,11 +215,7 @@ export function leadingVerdict(
   const tolerance = verdictOnFailures(cluster, failures);
   if (!found) return tolerance;
   const targets = verdictOnTargets(found, errors);
-  const losesNode = failures.results.some(
-    (result) => result.fault.kind === 'node' && (isFatal(result) || isUntested(result)),
-  );
-  if (targets.mark === 'red' || (tolerance.mark !== 'red' && !tolerance.hasUntestedRequirement && !losesNode))
-    return withIgnoredValues(cluster, targets);
+  if (targetsLead(targets, tolerance, failures)) return withIgnoredValues(cluster, targets);
   const [[label]] = targets.briefs;
   const joint = targets.mark === 'green' ? 'but' : 'and';
   const rest = `${joint} ${tolerance.predicate}`;

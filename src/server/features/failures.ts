@@ -15,6 +15,7 @@ import { attributeSchema, blocks } from '../../language/schema/schema';
 import type { Design } from '../../model/design';
 import { cardOf } from '../../presentation/grid/card';
 import { combinationsView } from '../../presentation/grid/combinations';
+import { cellsOfHeadline } from '../../presentation/grid/headline-cells';
 import {
   failuresPage,
   gravestCardOf,
@@ -61,7 +62,7 @@ export class FailuresPlanner {
     // The verdict comes first, because its runs also fill the table.
     const analyzed = yield* this.analyzed();
     const cells = yield* this.#grid(values);
-    const grid = gridView(cells);
+    const grid = gridView(cells, true, cellsOfHeadline(analyzed));
     const card = yield* gravestCardOf(cells, grid, this.design);
     const ofGrid = { grid, card, lacksPatchNight: !this.#includesPatchNight(values) };
     if (!this.#questions) {

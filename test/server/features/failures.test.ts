@@ -53,9 +53,9 @@ describe('the answer', () => {
     const groups = grid.groups.filter(({ folded }) => folded?.label === 'Worst of 3 nodes');
     expect(linesOfGrid({ ...grid, groups }).toSorted()).toEqual([
       'Big: HV-01 red 64m',
-      'Second: HV-02 green 2m',
-      'Third: HV-03 green 2m',
-      'Tied: HV-03 amber 5h',
+      'Second: HV-02 green 1.7m',
+      'Third: HV-03 green 1.7m',
+      'Tied: HV-03 amber 4.1h',
     ]);
   });
 
