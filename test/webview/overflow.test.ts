@@ -1,6 +1,7 @@
-/** Every page fits a panel of 540 px in a wide font. A new page is one more row of `pages`. */
+/** Every page fits a panel of 540 px in a wide font, also with long names and 16 nodes. A new page is one more row of `pages`. */
 import { presentEdits } from '../../src/presentation/changes/edits';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { presentMachineTable } from '../../src/presentation/machine-table/table';
 import { emptyMoveTable, moveRowsInSlices } from '../../src/presentation/moves';
 import { compareRuns } from '../../src/presentation/timeline/branch';
 import { runViewOf } from '../../src/presentation/timeline/view';
@@ -25,17 +26,57 @@ import { startClient, type TestClient } from '../server/client';
 import { runOf } from '../simulation/support';
 import { designOf } from '../support/design';
 import { tiered, tieredDesign } from '../support/tiered-design';
+import { lostInForcedColors } from './forced-colors';
 import { hasBrowser, launch, type Browser, type Page } from './harness/browser.mjs';
 import { serve } from './harness/serve.mjs';
 import { exampleText, send, usePanels } from './panel-page';
 import { screenshot } from './screenshot';
+import { textFlaws } from './text-flaws';
 import { layoutProblems, useWideFont } from './wide-font';
 
 const uri = 'file:///design.hacluster';
-const text = exampleText('three-node-lab');
-const design = designOf(text);
-const { cluster } = design;
-const failure = '0s fail node LAB-03';
+
+/** Returns a name of 24 characters. Such names often differ only at their end. */
+function longName(name: string): string {
+  return 'NORTH-CAMPUS-PRODUCTION-'.slice(0, 24 - name.length) + name;
+}
+
+const declaration =
+  /^ *(?:node|group|virtual_machine|application|disk|storage|network|switch|site|server) "?([A-Z][\w-]*)"?(?: *\{|$)/gm;
+
+/** Renames the elements of a design that have a name of one word. */
+function withLongNames(design: string): string {
+  const names = new Set(Array.from(design.matchAll(declaration), ([, name]) => name));
+  return design.replace(/[\w-]+/g, (word) => (names.has(word) ? longName(word) : word));
+}
+
+/** A design, one of its nodes, and how names and further designs are adapted to it. */
+interface Sample {
+  readonly title: string;
+  readonly text: string;
+  readonly node: string;
+  readonly otherNode: string;
+  readonly nameOf: (name: string) => string;
+  readonly adapted: (design: string) => string;
+}
+
+const small: Sample = {
+  title: 'three nodes',
+  text: exampleText('three-node-lab'),
+  node: 'LAB-03',
+  otherNode: 'LAB-02',
+  nameOf: (name) => name,
+  adapted: (design) => design,
+};
+
+const large: Sample = {
+  title: 'long names',
+  text: withLongNames(exampleText('sixteen-hosts')),
+  node: longName('CAMPUS-01'),
+  otherNode: longName('CAMPUS-02'),
+  nameOf: longName,
+  adapted: withLongNames,
+};
 
 const withQuestions = { memory: '35GB', gold: 'rto = 7m  disaster_rto = 10h  disaster_rpo = 1d' };
 
@@ -46,8 +87,8 @@ function planned(...works: readonly Generator<unknown, unknown>[]): readonly obj
   return [{ type: 'working', values: {} }, ...answers, { type: 'done' }];
 }
 
-function capacity(): readonly object[] {
-  const planner = new CapacityPlanner(design);
+function capacity(text: string): readonly object[] {
+  const planner = new CapacityPlanner(designOf(text));
   return planned(planner.nodes.hosts({}), planner.nodes.alternatives({}), planner.more({}));
 }
 
@@ -55,13 +96,15 @@ function failures(of: string): readonly object[] {
   return planned(new FailuresPlanner(designOf(of)).view({}));
 }
 
-function moves(): readonly object[] {
+function moves(text: string): readonly object[] {
+  const { cluster } = designOf(text);
   const rows = [...moveRowsInSlices(cluster)].map((row) => ({ ...row, type: 'tried', id: 1, state: 'done' }));
   return [{ type: 'table', table: emptyMoveTable(cluster, 1) }, ...rows];
 }
 
-async function review(client: TestClient): Promise<object> {
-  const files = [fileOf('vms.csv', 'VM,Powerstate,CPUs,Memory\nWEB,poweredOn,4,8192\nSQL,poweredOn,8,65536\n')];
+async function review(client: TestClient, { nameOf }: Sample): Promise<object> {
+  const list = `VM,Powerstate,CPUs,Memory\n${nameOf('WEB')},poweredOn,4,8192\n${nameOf('SQL')},poweredOn,8,65536\n`;
+  const files = [fileOf('vms.csv', list)];
   const answer = await client.request(reviewImportRequest, { uri, files, choices: noChoices });
   return { type: 'review', files: 'vms.csv', review: answer, choices: noChoices };
 }
@@ -72,8 +115,8 @@ async function commaQuestion(client: TestClient): Promise<object> {
   return { ...answer, type: 'refused', message: 'refused' in answer && answer.refused };
 }
 
-async function comparison(client: TestClient): Promise<object> {
-  const files = [fileOf('other.hacluster', exampleText('two-switches'))];
+async function comparison(client: TestClient, { adapted }: Sample): Promise<object> {
+  const files = [fileOf('other.hacluster', adapted(exampleText('two-switches')))];
   return {
     type: 'comparison',
     file: 'other.hacluster',
@@ -81,8 +124,8 @@ async function comparison(client: TestClient): Promise<object> {
   };
 }
 
-function edited(): Promise<object> {
-  const after = text.replace(/memory *= 64GB/g, 'memory = 32GB');
+function edited(_: TestClient, { text }: Sample): Promise<object> {
+  const after = text.replace(/memory *= (64|48)GB/g, 'memory = 24GB');
   const effects = runToEnd(effectsOfEdits({ before: [{ file: uri, text }], after: [{ file: uri, text: after }] }));
   return Promise.resolve({ type: 'effects', name: 'three-node-lab', found: presentEdits(effects, []) });
 }
@@ -93,9 +136,12 @@ async function verified(client: TestClient): Promise<object> {
   return { type: 'collected', file: 'today.json', design: null, view };
 }
 
-async function update(client: TestClient): Promise<object> {
+async function update(client: TestClient, { nameOf }: Sample): Promise<object> {
   const files = [
-    fileOf('vms.csv', 'Name,RAM (GB),Disk (GB),Application\nBUILD-01,1,2400,Build\nWAREHOUSE-SQL-01,64,1200,Warehouse'),
+    fileOf(
+      'vms.csv',
+      `Name,RAM (GB),Disk (GB),Application\n${nameOf('BUILD-01')},1,2400,Build\n${nameOf('WAREHOUSE-SQL-01')},64,1200,Warehouse`,
+    ),
   ];
   const answer = await client.request(updatePreviewRequest, { uri, title: 'vms.csv', input: { files, cluster: null } });
   return {
@@ -108,11 +154,24 @@ async function update(client: TestClient): Promise<object> {
   };
 }
 
-async function form(client: TestClient): Promise<object> {
-  return { type: 'form', id: 1, ...(await client.request(formRequest, { uri, elements: ['node:LAB-01'], steps: [] })) };
+function machineTable(_: TestClient, { text }: Sample): Promise<object> {
+  return Promise.resolve({ type: 'table', table: presentMachineTable(designOf(text)), canUndo: false });
 }
 
-describe.skipIf(!hasBrowser)('a page of 540 px in a wide font (needs scripts/workbench)', () => {
+async function form(client: TestClient, { node }: Sample): Promise<object> {
+  return {
+    type: 'form',
+    id: 1,
+    ...(await client.request(formRequest, { uri, elements: [`node:${node}`], steps: [] })),
+  };
+}
+
+describe.skipIf(!hasBrowser).each([small, large])('a page with $title (needs scripts/workbench)', (sample) => {
+  const { text, nameOf, adapted } = sample;
+  const design = designOf(text);
+  const { cluster } = design;
+  const failure = `0s fail node ${sample.node}`;
+  const example = (name: string): string => adapted(exampleText(name));
   const panel = usePanels();
   let browser: Browser;
   beforeAll(async () => {
@@ -139,17 +198,17 @@ describe.skipIf(!hasBrowser)('a page of 540 px in a wide font (needs scripts/wor
   };
   const answered = async (
     folder: string,
-    ask: (client: TestClient) => Promise<object>,
+    ask: (client: TestClient, sample: Sample) => Promise<object>,
     name?: string,
   ): Promise<Page> => {
     const [client, page] = await Promise.all([startClient(), blank(folder, name)]);
     onTestFinished(() => client.stop());
     client.open(uri, text);
-    await post(page, await ask(client));
+    await post(page, await ask(client, sample));
     return page;
   };
-  const result = async (example: string, fault: string): Promise<Page> => {
-    const page = await panel(exampleText(example), { faults: [fault] });
+  const result = async (of: string, fault: string): Promise<Page> => {
+    const page = await panel(of, { faults: [fault] });
     await page.getByRole('button', { name: 'More actions' }).click();
     await page.getByText('Continue to Breakpoint or End').click();
     return page;
@@ -157,10 +216,10 @@ describe.skipIf(!hasBrowser)('a page of 540 px in a wide font (needs scripts/wor
   const branch = async (): Promise<Page> => {
     const page = await panel(text, { faults: [failure] });
     const own = { design, run: runOf(cluster, [failure]) };
-    const other = { design, run: runOf(cluster, [failure, '1m fail node LAB-02']) };
+    const other = { design, run: runOf(cluster, [failure, `1m fail node ${sample.otherNode}`]) };
     const view = runViewOf(cluster, own.run, { run: 'session', session: 'session' });
     await send(page, { type: 'run', run: { ...view, branch: { ...compareRuns(own, other), shown: 'own' } } });
-    await page.getByRole('button', { name: 'outages differ' }).click();
+    await page.getByRole('button', { name: /outages? differ/ }).click();
     return page;
   };
 
@@ -168,24 +227,24 @@ describe.skipIf(!hasBrowser)('a page of 540 px in a wide font (needs scripts/wor
   type Row = readonly [selector: string, open: () => Promise<Page>];
   const pages: Readonly<Record<PlanningView, Row> & Record<string, Row>> = {
     overview: ['.single-faults li', () => panel(text)],
-    sites: ['.single-faults li', () => panel(exampleText('storage-replica'))],
+    sites: ['.single-faults li', () => panel(example('storage-replica'))],
     dependencies: ['.drawing', () => panel(text, { view: 'dependencies' })],
     storage: ['.drawing', () => panel(text, { view: 'storage' })],
-    network: ['.drawing', () => panel(exampleText('two-switches'), { view: 'network' })],
+    network: ['.drawing', () => panel(example('two-switches'), { view: 'network' })],
     run: ['.headline h1', () => panel(text, { view: 'dependencies', faults: [failure] })],
-    result: ['.remedies[aria-busy=false]', () => result('three-node-lab', failure)],
-    recovery: ['.recovery', () => result('sql-two-sites', '0s fail site London')],
+    result: ['.remedies[aria-busy=false]', () => result(text, failure)],
+    recovery: ['.recovery', () => result(example('sql-two-sites'), `0s fail site ${nameOf('London')}`)],
     targets: [
       '.page-remedies',
-      () => planning('failures', failures(tieredDesign({ ...tiered.strict, ...tiered.noSpeed }))),
+      () => planning('failures', failures(adapted(tieredDesign({ ...tiered.strict, ...tiered.noSpeed })))),
     ],
-    questions: ['.open-questions', () => planning('failures', failures(tieredDesign(withQuestions)))],
-    tiers: ['.tiers', () => planning('failures', failures(tieredDesign(tiered.noTiers)))],
+    questions: ['.open-questions', () => planning('failures', failures(adapted(tieredDesign(withQuestions))))],
+    tiers: ['.tiers', () => planning('failures', failures(adapted(tieredDesign(tiered.noTiers))))],
     failures: ['[role=grid] td', () => planning('failures', failures(text))],
     availability: ['.availability', () => planning('availability', planned(availabilityAnswerOf(cluster)))],
-    capacity: ['.answer', () => planning('capacity', capacity())],
+    capacity: ['.answer', () => planning('capacity', capacity(text))],
     maintenance: ['.answer', () => planning('maintenance', planned(new MaintenancePlanner(design).view({})))],
-    moves: ['.grid td', () => planning('moves', moves())],
+    moves: ['.grid td', () => planning('moves', moves(text))],
     branch: ['.different-outages', branch],
     import: ['.answer', () => answered('interchange', review, 'import')],
     compare: ['.answer', () => answered('interchange', comparison)],
@@ -193,20 +252,29 @@ describe.skipIf(!hasBrowser)('a page of 540 px in a wide font (needs scripts/wor
     collected: ['.answer', () => answered('interchange', verified, 'collected')],
     commas: ['[name=commas]', () => answered('interchange', commaQuestion, 'import')],
     update: ['.box', () => answered('interchange', update, 'update')],
+    table: ['[role=grid]', () => answered('machine-table', machineTable)],
     properties: ['input', () => answered('properties', form)],
   };
 
   it.each(Object.entries(pages))(
-    'cuts nothing, and has a headline of two lines at most: %s',
+    'cuts nothing, has a headline of two lines at most, and keeps its marks in forced colors: %s',
     async (name, [selector, open]) => {
       const page = await open();
       await page.locator(selector).first().waitFor();
       await page.locator('details').evaluateAll((all) => all.forEach((fold) => fold.setAttribute('open', '')));
       await useWideFont(page);
-      await screenshot(page, `wide-font-${name}`);
-      await expect.poll(() => layoutProblems(page)).toEqual([]);
+      await screenshot(page, `wide-font-${name}-${sample.title.replace(' ', '-')}`);
+      const problems = async () => [...(await layoutProblems(page)), ...(await textFlaws(page))];
+      await expect.poll(problems, { timeout: 10_000 }).toEqual([]);
+      expect(await lostInForcedColors(page)).toEqual([]);
+      await screenshot(page, `forced-colors-${name}`);
     },
   );
+});
+
+describe.skipIf(!hasBrowser)('a narrow page (needs scripts/workbench)', () => {
+  const panel = usePanels();
+  const { text } = small;
 
   it('puts the tabs that do not fit into a menu, but never the selected one', async () => {
     const page = await panel(text, { size: [400, 600] });
@@ -222,5 +290,35 @@ describe.skipIf(!hasBrowser)('a page of 540 px in a wide font (needs scripts/wor
     const page = await panel(text);
     await page.evaluate("document.querySelector('.tabs').style.minWidth = '400px'");
     expect(await layoutProblems(page)).toContain('cut: Simulate…');
+  });
+
+  it('is reported for each flaw of a text, and not for what only resembles it', async () => {
+    const page = await panel(text);
+    const narrow = 'display: block; width: 40px';
+    const ellipsis = 'overflow: hidden; white-space: nowrap; text-overflow: ellipsis';
+    const row = '<table><tr><td>99.9%</td><td>4 h</td></tr></table>';
+    const cases = [
+      ['<p>HV-01 fails</p>', `${narrow}; overflow: hidden; white-space: nowrap`, ['cut off: HV-01 fails']],
+      ['<p>HV-01 fails</p>', `${narrow}; overflow: hidden; height: 20px`, ['cut off: HV-01 fails']],
+      ['<p>HV-01 fails</p>', `${narrow}; ${ellipsis}; width: 100px; padding-right: 60px`, ['cut off: HV-01 fails']],
+      ['<p>HV-01 fails</p>', `${narrow}; overflow: auto; white-space: nowrap`, []],
+      ['<p>HV-01 fails</p>', `${narrow}; overflow: hidden`, []],
+      [row, 'width: auto; border-spacing: 0', ['touches the next cell: 99.9%']],
+      [row, 'width: auto; border-spacing: 8px', []],
+      ['<vscode-button>Add to Design</vscode-button>', `${narrow}; white-space: normal`, ['wraps: Add to Design']],
+      ['<vscode-button>Add to Design</vscode-button>', '', []],
+    ] as const;
+    for (const [html, style, flaws] of cases) {
+      await page.evaluate(
+        (shown) => {
+          const root = document.querySelector('#root');
+          if (root) root.innerHTML = shown.html;
+          const element = root?.querySelector<HTMLElement>('*');
+          if (element) element.style.cssText = shown.style;
+        },
+        { html, style },
+      );
+      expect(await textFlaws(page), `${html} with ${style}`).toEqual(flaws);
+    }
   });
 });

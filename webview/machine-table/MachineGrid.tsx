@@ -53,15 +53,15 @@ function isNumeric({ kind }: MachineColumn): boolean {
   return kind !== 'text' && kind !== 'list';
 }
 
-/** Returns a width in px for the title, the total and the longest text, in steps so that few edits change it. */
+/** Returns a width in px for the title, the total and the widest text, in steps so that few edits change it. */
 function widthOf({ key, label, cells }: MachineColumn, total: string): number {
-  const longest = cells.reduce((found, { text }) => (text.length > found.length ? text : found), '');
+  const font = { size: 12, bold: key === 'name' };
+  const texts = new Set(cells.map(({ text }) => text));
+  const widest = [...texts].reduce((most, text) => Math.max(most, textWidth(text, font)), 0);
   const width = Math.max(
     textWidth(label, { size: 11 }) + (key === 'outage' ? 20 : 12),
     textWidth(total, { size: 12, bold: true }),
-    key === 'name'
-      ? Math.max(72, textWidth(longest, { size: 12, bold: true }) + 12)
-      : textWidth(longest, { size: 12 }) + (key === 'outage' ? 20 : 0),
+    key === 'name' ? Math.max(72, widest + 12) : widest + (key === 'outage' ? 20 : 0),
   );
   return Math.min(280, Math.ceil((width + 16) / 4) * 4);
 }

@@ -54,7 +54,11 @@ export interface Page {
   exposeFunction(name: string, work: (given: unknown) => void): Promise<void>;
   isClosed(): boolean;
   goto(address: string): Promise<unknown>;
-  emulateMedia(options: { readonly media?: 'print'; readonly colorScheme?: 'light' | 'dark' }): Promise<void>;
+  emulateMedia(options: {
+    readonly media?: 'print';
+    readonly colorScheme?: 'light' | 'dark';
+    readonly forcedColors?: 'active';
+  }): Promise<void>;
   reload(): Promise<unknown>;
   close(): Promise<void>;
   evaluate<T>(work: () => T | Promise<T>): Promise<T>;
