@@ -13,7 +13,7 @@ import { formatDuration } from '../model/duration';
 import { elementKinds } from '../model/kinds';
 import { reactionTimeOf } from '../model/tiers';
 import type { Assumption } from '../protocol/assumptions';
-import type { AvailabilityView, DowntimeRow, MissingRate } from '../protocol/availability';
+import type { AvailabilityView, DowntimeCause, DowntimeRow, MissingRate } from '../protocol/availability';
 import type { VerdictView } from '../protocol/pages';
 import type { QuestionView } from '../protocol/questions';
 import type { Subject } from '../run/trace';
@@ -28,7 +28,10 @@ import { formatFault } from './verdict';
 
 const { year_ms, mttr_ms } = availabilityAssumptions;
 
-const maxShown = { rows: 20, points: 4, names: 2, tooltip: 30 } as const;
+const maxShown = { rows: 20, points: 4, names: 2, tooltip: 30, causes: 3 } as const;
+
+/** A cause with a smaller share of a downtime is not named. */
+const minCauseShare = 0.01;
 
 /** Each unit, the number of them from which it is used, and below which it has a decimal. */
 const units = [
@@ -65,20 +68,48 @@ function kindsIn({ faults }: DowntimeContribution): readonly Fault['kind'][] {
   return faults.map(({ kind }) => kind).sort();
 }
 
-/** Returns the causes of the kind that adds the most downtime: all nodes, or all pairs of a node and a disk. */
-function mainCauses({ contributions }: ExpectedDowntime): readonly DowntimeContribution[] {
-  const total = (some: readonly DowntimeContribution[]): number => sumBy(some, ({ downtime_ms }) => downtime_ms);
-  const byKinds = [...groupBy(contributions, (one) => kindsIn(one).join()).values()];
-  return byKinds.sort((one, other) => total(other) - total(one))[0] ?? [];
+function totalDowntime(parts: readonly { readonly downtime_ms: number }[]): number {
+  return sumBy(parts, ({ downtime_ms }) => downtime_ms);
 }
 
-/** Returns `a node, once in 1.8 years`. A `name` replaces the kind. */
-function describeCauses(causes: readonly DowntimeContribution[], name?: string): string {
-  if (!causes[0]) return '';
-  const [kind, other] = kindsIn(causes[0]);
+/** Returns `a node`, `two nodes` or `a disk and a node`. */
+function formatKinds(kinds: readonly Fault['kind'][]): string {
+  const [kind, other] = kinds;
   if (!kind) return 'does not start';
-  const what = kind === other ? `two ${elementKinds[kind].plural}` : formatList(kindsIn(causes[0]).map(withArticle));
-  return `${name ?? what}, ${formatFrequency(sumBy(causes, ({ times }) => times))}`;
+  return kind === other ? `two ${elementKinds[kind].plural}` : formatList(kinds.map(withArticle));
+}
+
+/** A cause stands for one kind of failure: all nodes, or all pairs of a node and a disk. */
+interface CauseOfKind extends DowntimeCause {
+  readonly kinds: string;
+}
+
+/** Returns the causes of the average downtime of some subjects, the largest first. */
+function causesOf(subjects: readonly ExpectedDowntime[]): readonly CauseOfKind[] {
+  const contributions = subjects.flatMap((subject) => subject.contributions);
+  const byKinds = groupBy(contributions, (contribution) => kindsIn(contribution).join());
+  const causes = [...byKinds.values()].map((alike) => {
+    const kinds = formatKinds(kindsIn(alike[0]));
+    const downtime_ms = totalDowntime(alike) / subjects.length;
+    const times = sumBy(alike, (contribution) => contribution.times) / subjects.length;
+    return {
+      kinds,
+      name: onlyElement(alike) ?? kinds,
+      frequency: alike[0].faults.length > 0 ? formatFrequency(times) : '',
+      down: formatDowntime(downtime_ms),
+      downtime_ms,
+    };
+  });
+  return causes.sort((left, right) => right.downtime_ms - left.downtime_ms);
+}
+
+/** Joins the small causes into one. */
+function withOtherFailures(causes: readonly DowntimeCause[]): readonly DowntimeCause[] {
+  const least_ms = minCauseShare * totalDowntime(causes);
+  const named = causes.slice(0, maxShown.causes).filter(({ downtime_ms }) => downtime_ms >= least_ms);
+  const rest_ms = totalDowntime(causes.slice(named.length));
+  if (rest_ms <= least_ms) return named;
+  return [...named, { name: 'other failures', frequency: '', down: formatDowntime(rest_ms), downtime_ms: rest_ms }];
 }
 
 /** Returns the name of the only element behind the causes of a row. Nodes take each other's place, so they are not named. */
@@ -98,17 +129,21 @@ function nounOf(subjects: readonly Subject[]): string {
 function downtimeRows(all: readonly ExpectedDowntime[]): readonly DowntimeRow[] {
   const figures = all
     .toSorted((one, other) => other.downtime_ms - one.downtime_ms)
-    .map((one) => ({
-      subject: one.subject,
-      down: formatDowntime(one.downtime_ms),
-      available: formatAvailability(one.downtime_ms),
-      causes: mainCauses(one),
+    .map((expected) => ({
+      expected,
+      down: formatDowntime(expected.downtime_ms),
+      available: formatAvailability(expected.downtime_ms),
+      mainCause: causesOf([expected])[0],
     }));
-  const alike = groupBy(figures, ({ down, available, causes }) => `${down} ${available} ${describeCauses(causes)}`);
+  const alike = groupBy(figures, ({ down, available, mainCause }) =>
+    [down, available, mainCause?.kinds, mainCause?.frequency].join(),
+  );
   return [...alike.values()].map((some, index) => {
-    const [{ down, available, causes }] = some;
-    const names = some.map(({ subject }) => subject.name);
-    const [count, noun] = [formatNumber(some.length), nounOf(some.map(({ subject }) => subject))];
+    const [{ down, available }] = some;
+    const members = some.map(({ expected }) => expected);
+    const names = members.map(({ subject }) => subject.name);
+    const count = formatNumber(some.length);
+    const noun = nounOf(members.map(({ subject }) => subject));
     const isCounted = some.length > maxShown.names && index === alike.size - 1;
     const counted = index === 0 ? `All ${count} ${noun}` : `${count} other ${noun}`;
     return {
@@ -116,7 +151,7 @@ function downtimeRows(all: readonly ExpectedDowntime[]): readonly DowntimeRow[] 
       members: formatSome(names, maxShown.tooltip),
       down,
       available,
-      cause: describeCauses(causes, onlyElement(some.flatMap((one) => one.causes))),
+      causes: withOtherFailures(causesOf(members)),
     };
   });
 }
@@ -258,9 +293,15 @@ export function availabilityView(
   };
 }
 
+/** Returns `a node, once in 1.8 years`. */
+export function formatMainCause([cause]: readonly DowntimeCause[]): string {
+  if (!cause) return '';
+  return cause.frequency === '' ? cause.name : `${cause.name}, ${cause.frequency}`;
+}
+
 function downtimeTable(rows: readonly DowntimeRow[]): Part {
   return table(
-    rows.map(({ name, down, available, cause }) => [name, down, available, cause]),
+    rows.map(({ name, down, available, causes }) => [name, down, available, formatMainCause(causes)]),
     { head: ['A year', 'Down', 'Available', 'Mostly because of'], numbers: [1, 2], indent: 0 },
   );
 }

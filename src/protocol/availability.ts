@@ -4,6 +4,16 @@ import type { Assumption } from './assumptions';
 import type { PlannedFile } from './files';
 import type { QuestionView } from './questions';
 
+/** A part of the downtime of a row. */
+export interface DowntimeCause {
+  /** `SAN`, `a node` or `other failures` */
+  readonly name: string;
+  /** `once in 1.8 years`; empty if it has none. */
+  readonly frequency: string;
+  readonly down: string;
+  readonly downtime_ms: number;
+}
+
 /** Services with the same figures. */
 export interface DowntimeRow {
   /** `SQL01` or `7 other VMs` */
@@ -12,8 +22,8 @@ export interface DowntimeRow {
   readonly members: string;
   readonly down: string;
   readonly available: string;
-  /** `a node, once in 1.8 years` */
-  readonly cause: string;
+  /** The largest first. */
+  readonly causes: readonly DowntimeCause[];
 }
 
 /** The time between failures and the time to repair, as a user types them. */

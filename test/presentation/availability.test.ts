@@ -3,7 +3,7 @@ import { estimateAvailability } from '../../src/analysis/availability/availabili
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { faultKinds } from '../../src/model/kinds';
 import { availabilityView, formatDowntime } from '../../src/presentation/availability';
-import type { AvailabilityView } from '../../src/protocol/availability';
+import type { AvailabilityView, DowntimeCause } from '../../src/protocol/availability';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf } from '../support/design';
 
@@ -99,14 +99,24 @@ group D { virtual_machine D { memory = 1GB  vhd "C:\ClusterStorage\W\D.vhdx" } }
     [
       shop(),
       [
-        'SQL | 4 min | 99.9991 % | a node, once in 2 years',
-        '3 other VMs | 3 min | 99.9994 % | a node, once in 2 years',
+        'SQL | 4 min | 99.9991 % | a node, 4 min, once in 2 years',
+        '3 other VMs | 3 min | 99.9994 % | a node, 3 min, once in 2 years',
       ],
     ],
-    [shop({ storage: 'mtbf = 3650d  mttr = 7d' }), ['All 4 VMs | 17 h | 99.80 % | SAN, once in 10 years']],
-  ])('has one row for the services with the same figures (%#)', (text, rows) => {
+    [shop({ storage: 'mtbf = 3650d  mttr = 7d' }), ['All 4 VMs | 17 h | 99.80 % | SAN, 17 h, once in 10 years']],
+    [
+      shop({ storage: 'mtbf = 3650d  mttr = 4h' }),
+      [
+        'SQL | 29 min | 99.9945 % | SAN, 24 min, once in 10 years | a node, 4 min, once in 2 years',
+        '3 other VMs | 27 min | 99.9948 % | SAN, 24 min, once in 10 years | a node, 3 min, once in 2 years',
+      ],
+    ],
+  ])('has one row for the services with the same figures, with its causes (%#)', (text, rows) => {
+    const formatCause = ({ name, down, frequency }: DowntimeCause): string => [name, down, frequency].join(', ');
     expect(
-      viewOf(text).rows.map(({ name, down, available, cause }) => [name, down, available, cause].join(' | ')),
+      viewOf(text).rows.map(({ name, down, available, causes }) =>
+        [name, down, available, ...causes.map(formatCause)].join(' | '),
+      ),
     ).toEqual(rows);
   });
 

@@ -30,6 +30,14 @@ describe.skipIf(!hasBrowser)('the page Availability (needs scripts/workbench)', 
     await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 
+  it('divides the bar of each row by its causes, and lists their times', async () => {
+    const page = await open();
+    const causes = answer.rows.flatMap((row) => row.causes);
+    expect(await page.locator('.cause-time').allInnerTexts()).toEqual(causes.map(({ down }) => down));
+    expect(await page.locator('.cause-bar i').count()).toBe(causes.length);
+    expect((await page.locator('.cause-bar').first().boundingBox())?.width).toBeGreaterThan(400);
+  });
+
   it('sends typed failure rates, and keeps one that is refused in its field', async () => {
     const page = await open();
     const field = page.locator('.rate input').first();

@@ -17,6 +17,7 @@ import { usePlan } from '../shared/plan-state';
 import { placeholderOf, PlanFrame } from '../shared/planning';
 import { Questions } from '../shared/Questions';
 import { Calculated } from '../shared/waiting';
+import { Downtimes } from './Downtimes';
 import './availability.css';
 
 type AvailabilityHost = PageHost<ToPlanPage, FromAvailabilityPage | FromPlanPage>;
@@ -64,7 +65,6 @@ function RateFields({ view: { missing }, refusals, send }: AvailabilityProps): V
         <div key={rate.kind} class="rate">
           {fieldOf(rate, 'mtbf')}
           {fieldOf(rate, 'mttr')}
-          {rate === missing.at(-1) && <Button onClick={add}>Add to Design</Button>}
           {refusals
             .filter(({ kind }) => kind === rate.kind)
             .map(({ kind, field, message }) => (
@@ -74,6 +74,9 @@ function RateFields({ view: { missing }, refusals, send }: AvailabilityProps): V
             ))}
         </div>
       ))}
+      <div class="actions">
+        <Button onClick={add}>Add to Design</Button>
+      </div>
     </div>
   );
 }
@@ -85,37 +88,7 @@ function Estimate(props: AvailabilityProps): VNode {
       <VerdictLine verdict={verdict} />
       <Questions questions={questions} />
       {missing.length > 0 && <RateFields {...props} />}
-      {rows.length > 0 && (
-        <>
-          <h3>A year</h3>
-          <table>
-            <thead>
-              <tr>
-                <td />
-                <th scope="col" class="end">
-                  Down
-                </th>
-                <th scope="col" class="end">
-                  Available
-                </th>
-                <th scope="col">Mostly because of</th>
-              </tr>
-            </thead>
-            <tbody>
-              {rows.map(({ name, members, down, available, cause }) => (
-                <tr key={members}>
-                  <th scope="row" title={members}>
-                    {name}
-                  </th>
-                  <td class="end">{down}</td>
-                  <td class="end">{available}</td>
-                  <td>{cause}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </>
-      )}
+      {rows.length > 0 && <Downtimes rows={rows} />}
       {note !== '' && <p class="quiet">{note}</p>}
       <Assumptions assumptions={assumptions} />
     </div>

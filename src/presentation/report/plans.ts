@@ -15,7 +15,7 @@ import { isRateAssumed } from '../../model/stated';
 import type { Assumption } from '../../protocol/assumptions';
 import { reportLimits } from '../../util/limits';
 import { capitalised, formatCount, formatList, formatNumber, paragraph } from '../../util/text';
-import { availabilityView } from '../availability';
+import { availabilityView, formatMainCause } from '../availability';
 import { maintenanceView } from '../maintenance/plan';
 import { riskLines } from '../maintenance/risks';
 import { stepLines } from '../maintenance/text';
@@ -57,7 +57,7 @@ function* downtimeParts(simulator: FailureSimulator, known: readonly Assumption[
   const assumed = estimate.rated
     .flatMap((fault) => elementToRate(cluster, fault) ?? [])
     .filter((element) => isRateAssumed(cluster, element));
-  const cells = rows.map(({ name, down, available, cause }) => [name, down, available, cause]);
+  const cells = rows.map(({ name, down, available, causes }) => [name, down, available, formatMainCause(causes)]);
   return {
     lead: paragraph(
       `${verdict.title}.`,
