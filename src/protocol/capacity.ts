@@ -75,6 +75,8 @@ export interface NeedRow {
   readonly needs: string;
   /** With what is needed: `563 of 736 GB`. */
   readonly load: string;
+  /** The same as a share, where 1 is full; undefined if the limit is not known. */
+  readonly loadShare?: number | undefined;
   /** Whether this has to change. */
   readonly isMissing: boolean;
 }

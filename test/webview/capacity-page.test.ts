@@ -45,6 +45,21 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
     expect(await overflowOf(page)).toBe(0);
   });
 
+  it('fills a bar for each load', async () => {
+    const page = await open();
+    const percents = await page
+      .locator('.load-bar i')
+      .evaluateAll((bars) =>
+        bars.map((bar) => Math.round((100 * bar.clientWidth) / (bar.parentElement?.clientWidth ?? 0) / 10) * 10),
+      );
+    expect(await page.locator('.needs td:has(.load-bar)').allInnerTexts()).toEqual([
+      '112 of 184 GB',
+      '48 of 256 virtual processors',
+      '2.4 TB of 4 TB',
+    ]);
+    expect(percents).toEqual([60, 20, 60]);
+  });
+
   it('offers a priority that makes the purchase unnecessary', async () => {
     const page = await blank('light', 540);
     const { nodes } = new CapacityPlanner(designOf(smallDesign(3, ['40@H1', '24@H2', '24@H3'])));

@@ -118,7 +118,7 @@ export function Alternatives(props: AlternativesProps): VNode {
               >
                 <th scope="row">
                   <button type="button" aria-pressed={row === selected}>
-                    {row.nodes} <span class="quiet">{row.remark}</span>
+                    {row.nodes} {row.remark !== '' && <span class="quiet">({row.remark})</span>}
                   </button>
                 </th>
                 {columns.map(([key]) => (

@@ -1,6 +1,6 @@
 /** What the design has and needs, with the buttons that change it, and the space in its pools. */
 import type { VNode } from 'preact';
-import type { CapacityHosts, CapacityValues, PoolSteps } from '../../src/protocol/capacity';
+import type { CapacityHosts, CapacityValues, NeedRow, PoolSteps } from '../../src/protocol/capacity';
 import type { RemedyView } from '../../src/protocol/remedies';
 import { Button, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
@@ -32,6 +32,20 @@ function sizingKey({ newMemory, newCores, keepsDrives = false, keepsNodes }: Cap
   return JSON.stringify([newMemory, newCores, keepsDrives, keepsNodes]);
 }
 
+/** The text says the same as the bar. */
+function Load({ load, loadShare }: NeedRow): VNode {
+  return (
+    <td class="quiet">
+      {loadShare !== undefined && (
+        <div class="load-bar" aria-hidden="true">
+          <i style={{ width: `${100 * Math.min(1, loadShare)}%` }} />
+        </div>
+      )}
+      {load}
+    </td>
+  );
+}
+
 export function Needs({ hosts, values, act }: PartProps & { readonly hosts: CapacityHosts }): VNode | null {
   const { needs, alternative, canApply } = hosts;
   if (!needs) return null;
@@ -61,7 +75,7 @@ export function Needs({ hosts, values, act }: PartProps & { readonly hosts: Capa
               <th scope="row">{row.name}</th>
               {!isNew && <td class="end">{row.has}</td>}
               <td class="end">{row.isMissing ? <b>{row.needs}</b> : row.needs}</td>
-              {loadTitle && <td class="quiet">{row.load}</td>}
+              {loadTitle && <Load {...row} />}
             </tr>
           ))}
         </tbody>

@@ -26,19 +26,27 @@ const maxVolumeRows = 4;
 
 const notStated = 'not stated';
 
-function enoughRow(name: string, has: string, load = ''): NeedRow {
-  return { name, has, needs: 'enough', load, isMissing: false };
+type RowLoad = Pick<NeedRow, 'load' | 'loadShare'>;
+
+const noLoad: RowLoad = { load: '' };
+
+function rowLoad(load: string, used: number, limit: number): RowLoad {
+  return { load, loadShare: limit > 0 ? used / limit : undefined };
 }
 
-function missingRow(name: string, has: string, needs: string, load = ''): NeedRow {
-  return { name, has, needs, load, isMissing: has !== needs };
+function enoughRow(name: string, has: string, load = noLoad): NeedRow {
+  return { name, has, needs: 'enough', ...load, isMissing: false };
+}
+
+function missingRow(name: string, has: string, needs: string, load = noLoad): NeedRow {
+  return { name, has, needs, ...load, isMissing: has !== needs };
 }
 
 /** The demand of the whole cluster, and what is left of it after the worst loss. */
 interface Load {
   readonly title: string;
-  readonly memory: string;
-  readonly processors: string;
+  readonly memory: RowLoad;
+  readonly processors: RowLoad;
 }
 
 function loadOf({ answer, target }: PurchaseOption): Load {
@@ -51,10 +59,14 @@ function loadOf({ answer, target }: PurchaseOption): Load {
   const formatGb = (mb: number): string => formatNumber(Math.round(mb / mbPerGb));
   return {
     title: supply && supply.loss !== left.loss ? 'Load after the worst loss' : title,
-    memory: `${formatGb(totals.memoryMb)} of ${formatGb(left.amount)} GB`,
+    memory: rowLoad(`${formatGb(totals.memoryMb)} of ${formatGb(left.amount)} GB`, totals.memoryMb, left.amount),
     processors: supply
-      ? `${formatNumber(totals.processors)} of ${formatCount(supply.virtual, 'virtual processor')}`
-      : formatCount(totals.processors, 'virtual processor'),
+      ? rowLoad(
+          `${formatNumber(totals.processors)} of ${formatCount(supply.virtual, 'virtual processor')}`,
+          totals.processors,
+          supply.virtual,
+        )
+      : { load: formatCount(totals.processors, 'virtual processor') },
   };
 }
 
@@ -96,11 +108,11 @@ function keptNodeRows(nodes: readonly NodeNeed[], load: Load): readonly NeedRow[
     ),
     ...(others.length > 0 ? [enoughRow(nameOf(others), sizesOf(others, 'has'))] : []),
   ];
-  const total = memory.length > 1 ? `${load.memory} in all` : load.memory;
+  const total = memory.length > 1 ? { ...load.memory, load: `${load.memory.load} in all` } : load.memory;
   const cores = coresRow('Cores of each node', hardwareOf(nodes, 'has'), hardwareOf(nodes, 'needs'), load);
   return [
-    ...memory.map((row, index) => (index === 0 ? { ...row, load: total } : row)),
-    cores.has === cores.needs ? enoughRow(cores.name, cores.has, cores.load) : cores,
+    ...memory.map((row, index) => (index === 0 ? { ...row, ...total } : row)),
+    cores.has === cores.needs ? enoughRow(cores.name, cores.has, load.processors) : cores,
   ];
 }
 
@@ -134,7 +146,8 @@ function driveRows({ drives, answer: { built, totals } }: PurchaseOption, isNew:
     const { has, needs } = drives.find(({ name }) => name === pool.storage.name) ?? {};
     if (needs === undefined) return [];
     const name = `Drives of ${labeledTb(driveSize)} TB in each node${drives.length > 1 ? ` of ${pool.storage.name}` : ''}`;
-    const load = `${formatToBuy(footprint)} of ${formatSpace(raw - reserve, Math.floor)}`;
+    const space = raw - reserve;
+    const load = rowLoad(`${formatToBuy(footprint)} of ${formatSpace(space, Math.floor)}`, footprint, space);
     return has === needs && !isNew
       ? enoughRow(name, String(has), load)
       : missingRow(name, String(has ?? notStated), String(needs), load);
@@ -151,13 +164,15 @@ function storageRows({ volumes, answer: { built, totals } }: PurchaseOption, isN
     const [first] = alike;
     const names = alike.length > 1 ? `${formatCount(alike.length, 'volume')} together` : first.name;
     const name = isReplicated(first) ? `${names}, each copy` : names;
-    const needs = formatNeeded(sumBy(alike, (volume) => volume.needs));
+    const neededBytes = sumBy(alike, (volume) => volume.needs);
+    const needs = formatNeeded(neededBytes);
     if (isNew || first.has === undefined) return { ...missingRow(name, notStated, needs), isMissing: isNew };
-    const has = formatToBuy(sumBy(alike, (volume) => volume.has));
+    const bytes = sumBy(alike, (volume) => volume.has);
+    const has = formatToBuy(bytes);
     const isMissing = isTooSmall(first);
     return isMissing || isPartial
       ? { name, has, needs, load: '', isMissing }
-      : enoughRow(name, has, `${needs} of ${has}`);
+      : enoughRow(name, has, rowLoad(`${needs} of ${has}`, neededBytes, bytes));
   };
   const whole = totals.whole.map(({ key, name, values }) => ({
     name,
