@@ -67,6 +67,15 @@ export interface MaintenanceStepView {
   readonly risk: { readonly text: string; readonly until_ms: number } | null;
 }
 
+/** The interruptions of one service. */
+export interface InterruptedService {
+  readonly name: string;
+  /** `twice 1 min 24 s` */
+  readonly duration: string;
+  /** Times in ms from the start, and as `22:00 to 22:25`. */
+  readonly periods: readonly { readonly from_ms: number; readonly to_ms: number; readonly when: string }[];
+}
+
 export interface MaintenanceView {
   readonly part: 'maintenance';
   readonly verdict: PageVerdictView;
@@ -91,13 +100,15 @@ export interface MaintenanceView {
   /** Hosts that are not updated. */
   readonly left: readonly string[];
   readonly steps: readonly MaintenanceStepView[];
+  /** The end of the time line. */
+  readonly end_ms: number;
   readonly ticks: readonly { readonly at_ms: number; readonly label: string }[];
   /** Services that are interrupted, grouped by the reason. */
   readonly interrupted: readonly {
     readonly why: string;
     /** Whether they would move live with a higher priority. */
     readonly canRaise: boolean;
-    readonly machines: readonly { readonly name: string; readonly duration: string }[];
+    readonly machines: readonly InterruptedService[];
     /** Number of services that are not listed. */
     readonly others: number;
   }[];

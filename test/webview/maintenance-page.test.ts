@@ -29,7 +29,7 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
     const page = await blank(theme, width);
     await answer(page, {});
     await page.getByText('Steps and their order').click();
-    await page.getByText('Interruptions').click();
+    await page.getByText('Why roles are interrupted').click();
     return page;
   };
 
@@ -37,6 +37,16 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
     const page = await open('light', width);
     await screenshot(page, `maintenance-${width}`);
     expect(await overflowOf(page)).toBe(0);
+  });
+
+  it('draws each interruption of a role within the maintenance of its node', async () => {
+    const page = await open();
+    expect(await page.locator('.interrupted-role').allTextContents()).toEqual(['BUILD-01 twice 6 min 53 s']);
+    const leftsOf = (selector: string): Promise<readonly number[]> =>
+      page.locator(selector).evaluateAll((bars) => bars.map((bar) => Math.round(bar.getBoundingClientRect().left)));
+    expect(await leftsOf('.plan-row .interruption')).toEqual(
+      await leftsOf('.plan-row:has-text("LAB-02") :is(.draining, .returning)'),
+    );
   });
 
   it('shows the first nodes of a long plan, and all on request', async () => {
@@ -47,7 +57,7 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
       plan.steps.map((step) => ({ ...step, host: `HV-${String(index)}` })),
     );
     await send(page, { type: 'answer', answer: { ...plan, steps: steps.flatMap((one) => one.slice(0, 1)) } });
-    await expect.poll(() => page.locator('.step').count()).toBe(12);
+    await expect.poll(() => page.locator('.step').count()).toBe(16);
     await page.getByRole('button', { name: 'Show All 64 Nodes' }).first().click();
     await expect.poll(() => page.locator('.step').count()).toBe(64);
   });

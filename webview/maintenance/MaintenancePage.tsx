@@ -12,6 +12,7 @@ import { Icon } from '../shared/icons';
 import { NumberField } from '../shared/plan-fields';
 import { PlanPage } from '../shared/planning';
 import { usePlan, type PlanHost } from '../shared/plan-state';
+import { TimeLine } from './TimeLine';
 import './maintenance.css';
 
 /** The longest update of a node: a week. */
@@ -49,24 +50,8 @@ function Fields({ plan, act }: PartProps): VNode {
   );
 }
 
-/** A part of the time line, in percent of the whole. */
-function Bar({ from, to, all, kind }: { from: number; to: number; all: number; kind: string }): VNode | null {
-  if (to <= from) return null;
-  return <i class={kind} style={{ left: `${(from / all) * 100}%`, width: `${((to - from) / all) * 100}%` }} />;
-}
-
-const phases = [
-  ['draining', 'drains'],
-  ['away', 'updates'],
-  ['returning', 'roles return'],
-  ['repairing', 'data is brought up to date'],
-] as const;
-
-/** A label of a time further right than this share of the line would be cut off. */
-const lastTick = 0.94;
-
 /** Nodes that a long plan shows at first. */
-const maxSteps = 12;
+const maxSteps = 16;
 
 interface LengthProps {
   readonly count: number;
@@ -86,62 +71,19 @@ function Length({ count, isWhole, setWhole }: LengthProps): VNode | null {
   );
 }
 
-/** Shows when each node is drained, updated and used again. The steps below say the same in words. */
-function TimeLine({ steps, ticks, shown }: MaintenanceView & { readonly shown: number }): VNode {
-  const all = Math.max(1, steps.at(-1)?.to_ms ?? 0);
-  return (
-    <div class="plan-line" aria-hidden="true">
-      <div class="ticks">
-        {ticks
-          .filter(({ at_ms }) => at_ms < all * lastTick)
-          .map(({ at_ms, label }) => (
-            <span key={at_ms} style={{ left: `${(at_ms / all) * 100}%` }}>
-              {label}
-            </span>
-          ))}
-      </div>
-      {steps.slice(0, shown).map(({ host, from_ms, drained_ms, booted_ms, returned_ms, to_ms, risk }) => (
-        <div key={host} class="host">
-          <b title={host}>{host}</b>
-          <span>
-            <Bar from={0} to={from_ms} all={all} kind="running" />
-            <Bar from={from_ms} to={drained_ms} all={all} kind="draining" />
-            <Bar from={drained_ms} to={booted_ms} all={all} kind="away" />
-            <Bar from={booted_ms} to={returned_ms} all={all} kind="returning" />
-            <Bar from={returned_ms} to={to_ms} all={all} kind="repairing" />
-            <Bar from={to_ms} to={all} all={all} kind="running" />
-            {risk !== null && <Bar from={from_ms} to={risk.until_ms} all={all} kind="unsafe" />}
-          </span>
-        </div>
-      ))}
-      <p class="key">
-        {phases
-          .filter(([kind]) => kind !== 'repairing' || steps.some(({ repair }) => repair !== null))
-          .map(([kind, label]) => (
-            <span key={kind}>
-              <i class={kind} /> {label}
-            </span>
-          ))}
-        {steps.some(({ risk }) => risk !== null) && (
-          <span>
-            <i class="unsafe" /> a second failure keeps roles down
-          </span>
-        )}
-      </p>
-    </div>
-  );
+function formatNames({ names, others }: NameList): string {
+  return [...names, ...(others > 0 ? [`${formatNumber(others)} more`] : [])].join(', ');
 }
 
 /** Lists the roles that have to be off during a step, with the reason. */
 function Off({ label, list, why }: { label: string; list: NameList; why: string }): VNode | null {
   if (list.names.length === 0) return null;
-  const more = list.others > 0 ? [`${formatNumber(list.others)} more`] : [];
   return (
     <>
       <dt>{label}</dt>
       <dd>
         <div>
-          <b class="interrupted">{[...list.names, ...more].join(', ')}</b>
+          <b class="interrupted">{formatNames(list)}</b>
           {`: ${why}`}
         </div>
       </dd>
@@ -197,7 +139,7 @@ function Step({ step, index, order, catchUp, act, reorder }: StepProps): VNode {
       <header>
         <span class="count">{index + 1}</span>
         <div>
-          <h3 title={host}>{host}</h3>
+          <h3>{host}</h3>
           <span class="quiet">{when}</span>
         </div>
         <IconButton title={`Simulate the maintenance of ${host}`} onClick={() => act('stepThroughPlan', { host })}>
@@ -283,22 +225,14 @@ function Step({ step, index, order, catchUp, act, reorder }: StepProps): VNode {
   );
 }
 
-function Interrupted({ interrupted, act }: MaintenanceView & { readonly act: Act }): VNode | null {
-  const count = interrupted.reduce((sum, { machines, others }) => sum + machines.length + others, 0);
-  if (count === 0) return null;
+function Reasons({ plan: { interrupted }, act }: PartProps): VNode | null {
+  if (interrupted.length === 0) return null;
   return (
-    <Fold title="Interruptions" count={formatNumber(count)}>
+    <Fold title="Why roles are interrupted">
       {interrupted.map(({ why, canRaise, machines, others }) => (
         <div key={why} class="interruptions">
+          <b>{formatNames({ names: machines.map(({ name }) => name), others })}</b>
           <p>{why}</p>
-          <ul>
-            {machines.map(({ name, duration }) => (
-              <li key={name}>
-                <b title={name}>{name}</b> <span>{duration}</span>
-              </li>
-            ))}
-            {others > 0 && <li>{`${formatNumber(others)} more`}</li>}
-          </ul>
           {canRaise && <Button onClick={() => act('raisePriority')}>Raise to Medium Priority</Button>}
         </div>
       ))}
@@ -337,7 +271,7 @@ function Plan({ plan, change, act }: PartProps & { readonly change: (values: Pla
         </Button>
       </div>
       <Fields plan={plan} act={act} />
-      <TimeLine {...plan} shown={shown} />
+      <TimeLine plan={plan} shownSteps={shown} />
       {length}
       {plan.left.length > 0 && (
         <p>
@@ -345,7 +279,7 @@ function Plan({ plan, change, act }: PartProps & { readonly change: (values: Pla
           <LinkButton onClick={() => change({ order: undefined })}>Plan All Nodes</LinkButton>
         </p>
       )}
-      <Interrupted {...plan} act={act} />
+      <Reasons plan={plan} act={act} />
       <Fold title="Steps and their order" count={formatNumber(order.length)}>
         <p class="quiet">
           {plan.order} Marked roles are interrupted, all others move live.{' '}

@@ -46,12 +46,20 @@ const interruptionReasons = [
 
 export type InterruptionReason = (typeof interruptionReasons)[number];
 
+/** A time in which a service is unavailable, in ms from the start of the plan. */
+export interface OutagePeriod {
+  readonly from_ms: number;
+  readonly to_ms: number;
+}
+
 /** How long a service is unavailable for one reason, during the whole plan. */
 export interface PlannedOutage {
   readonly service: Service;
   readonly why: InterruptionReason;
   /** A virtual machine counts until its workloads serve. An outage that does not end counts until the end of the run. */
   readonly ms: number;
+  /** The outages of which that time consists. */
+  readonly periods: readonly OutagePeriod[];
   /** During the maintenance of which hosts, and how long each time. */
   readonly during: readonly { readonly host: string; readonly ms: number }[];
   /** The hosts during whose maintenance a guest cluster loses quorum. */
@@ -259,6 +267,7 @@ export function interruptionsIn(
       service,
       why,
       ms: (before?.ms ?? 0) + ms,
+      periods: [...(before?.periods ?? []), { from_ms: outage.from_ms, to_ms: outage.from_ms + ms }],
       during: [...during, { host, ms: (earlier?.ms ?? 0) + ms }],
       quorumLostDuring: distinct([...(before?.quorumLostDuring ?? []), ...(losesQuorum ? [host] : [])]),
       waitsForHost: before?.waitsForHost === true || (why !== 'reconnect' && steps.some(spans)),
@@ -273,6 +282,18 @@ export function interruptionsIn(
   return [...found.values()].sort(
     (one, other) => one.service.position - other.service.position || rank(one) - rank(other),
   );
+}
+
+/** Returns the periods of the outages of one service in their order. Periods that touch are one interruption. */
+export function joinedPeriods(outages: readonly Pick<PlannedOutage, 'periods'>[]): readonly OutagePeriod[] {
+  const all = outages.flatMap(({ periods }) => periods).sort((left, right) => left.from_ms - right.from_ms);
+  const joined: { from_ms: number; to_ms: number }[] = [];
+  for (const { from_ms, to_ms } of all) {
+    const last = joined.at(-1);
+    if (last && from_ms <= last.to_ms) last.to_ms = Math.max(last.to_ms, to_ms);
+    else joined.push({ from_ms, to_ms });
+  }
+  return joined;
 }
 
 /** Returns the services that are down until a host starts again although the cluster and its pools work. */

@@ -15,7 +15,7 @@ import type { Run } from '../../run/trace';
 import { StepwiseRun } from '../../simulation/simulate';
 import { unique } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
-import { outageLengthsIn } from '../failures/applications';
+import { causedOutagesIn, outageLengthsIn } from '../failures/applications';
 import type { Loss } from '../failures/losses';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { placementSnapshot, type PlacementSnapshot } from '../placement/snapshot';
@@ -99,8 +99,12 @@ export interface Maintenance {
    */
   readonly orderedBy: 'request' | 'replicas' | 'priority' | 'file';
   readonly steps: readonly MaintenanceStep[];
-  /** Each application that should serve, with the total length of its outages; Infinity if it stays down. */
-  readonly applications: readonly { readonly name: string; readonly ms: number }[];
+  /** Each application that should serve, with the total length of its outages and that of each; Infinity if it stays down. */
+  readonly applications: readonly {
+    readonly name: string;
+    readonly ms: number;
+    readonly lengths_ms: readonly number[];
+  }[];
   readonly interrupted: readonly PlannedOutage[];
   /** These do not make a plan impossible: an announced outage may be longer than the RTO. */
   readonly missedRtos: readonly MissedRto[];
@@ -461,6 +465,7 @@ export function* planOfMaintenanceRun(
   }
 
   const outageOf = outageLengthsIn(cluster, run, undefined);
+  const outagesOf = causedOutagesIn(cluster, run, undefined);
   const downAtRest = simulator.atRest.lost;
   return {
     ...found,
@@ -470,6 +475,7 @@ export function* planOfMaintenanceRun(
       .map((application) => ({
         name: application.name,
         ms: outageOf(application),
+        lengths_ms: outagesOf(application).map(({ from_ms, to_ms }) => (to_ms ?? Infinity) - from_ms),
       })),
     missedRtos: missedRtosIn(cluster, run, simulator.atRest.run),
     downAtRest,

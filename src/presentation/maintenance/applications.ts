@@ -5,18 +5,16 @@ import { describeStatus } from '../../analysis/targets/wording';
 import { formatDuration } from '../../model/duration';
 import { distinct } from '../../util/arrays';
 import { formatSome } from '../../util/text';
-import { formatSeconds } from './sentences';
+import { describeInterrupted } from './sentences';
 
 /** Puts the applications before a sentence about services: `Shop is interrupted for 40 s. ERP keeps running. …` */
 export function afterApplications({ applications }: Maintenance, sentence: string): string {
   const down = applications.filter(({ ms }) => ms === Infinity);
   const back = applications.filter(({ ms }) => ms > 0 && ms < Infinity);
   const running = applications.filter(({ ms }) => ms === 0);
-  const longest = formatSeconds(back.reduce((most, { ms }) => Math.max(most, ms), 0));
   const sentences = [
     down.length > 0 && describeState('down', formatApplications(down), down.length),
-    back.length > 0 &&
-      `${formatApplications(back)} ${back.length === 1 ? 'is interrupted for' : 'are interrupted for up to'} ${longest}`,
+    back.length > 0 && `${formatApplications(back)} ${describeInterrupted(back.map(({ lengths_ms }) => lengths_ms))}`,
     running.length > 0 && describeState('running', formatApplications(running), running.length),
   ];
   return [...sentences.filter(Boolean), sentence].join('. ');

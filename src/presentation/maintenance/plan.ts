@@ -1,12 +1,13 @@
 /** The content of the page *Plan Maintenance*. */
 import { settingsBehind } from '../../analysis/failures/losses';
+import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
 import { isGoodPlan, outageCauses, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import { machineNames } from '../../analysis/maintenance/update-host';
 import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
 import { maintenanceSettingsOf } from '../../model/maintenance';
 import type { PageVerdictView } from '../../protocol/interchange';
-import type { MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/maintenance';
+import type { InterruptedService, MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/maintenance';
 import type { QuestionView } from '../../protocol/questions';
 import { countOf, paragraph } from '../../util/text';
 import { namingIgnoredValues } from '../ignored-values';
@@ -127,6 +128,26 @@ function stepView(cluster: Cluster, plan: Maintenance, start: string, step: Main
   };
 }
 
+function interruptedService(start: string, outage: PlannedOutage): InterruptedService {
+  const { service, periods, staysDown } = outage;
+  return {
+    name: service.name,
+    duration: formatInterruption(outage),
+    periods: periods.map(({ from_ms, to_ms }, index) => {
+      const isEndless = staysDown !== undefined && index === periods.length - 1;
+      return { from_ms, to_ms, when: isEndless ? `from ${clock(start, from_ms)}` : span(start, from_ms, to_ms) };
+    }),
+  };
+}
+
+/** A role can be interrupted after the last step, for example while it boots. */
+function endOfTimeLine({ steps, interrupted }: Maintenance): number {
+  const times = interrupted.flatMap(({ periods, staysDown }) =>
+    periods.map(({ from_ms, to_ms }) => (staysDown ? from_ms : to_ms)),
+  );
+  return times.reduce((latest, time_ms) => Math.max(latest, time_ms), steps.at(-1)?.to_ms ?? 0);
+}
+
 function ticksOf(start: string, end_ms: number): MaintenanceView['ticks'] {
   const step = [5, 10, 15, 30, 60, 120, 240, 480, 1440, 2880, 10_080].find(
     (one) => end_ms / (one * minute) <= maxShown.ticks,
@@ -168,6 +189,7 @@ export function maintenanceView(
   const { start, update_ms } = maintenanceSettingsOf(cluster);
   const { steps } = plan;
   const obstacles = plan.isPossible ? [] : describeObstacles(plan).slice(1);
+  const end_ms = endOfTimeLine(plan);
   return {
     part: 'maintenance',
     verdict: pageVerdictWithQuestions(
@@ -187,13 +209,12 @@ export function maintenanceView(
     order: describeOrder(plan) ?? null,
     left: cluster.nodes.all.map(({ name }) => name).filter((name) => !steps.some(({ host }) => host === name)),
     steps: steps.map((step) => stepView(cluster, plan, start, step)),
-    ticks: ticksOf(start, steps.at(-1)?.to_ms ?? 0),
+    end_ms,
+    ticks: ticksOf(start, end_ms),
     interrupted: groupInterruptions(cluster, plan).map(({ explanation, hasLowPriority, interruptions }) => ({
       why: explanation,
       canRaise: hasLowPriority,
-      machines: interruptions
-        .slice(0, maxShown.interrupted)
-        .map((one) => ({ name: one.service.name, duration: formatInterruption(one) })),
+      machines: interruptions.slice(0, maxShown.interrupted).map((outage) => interruptedService(start, outage)),
       others: Math.max(0, interruptions.length - maxShown.interrupted),
     })),
   };

@@ -5,7 +5,12 @@ import { untestedAmong } from '../../analysis/failures/untested';
 import { describeReason } from '../../analysis/failures/losses';
 import type { Service, ServiceKind } from '../../analysis/failures/services';
 import { describeByReason, describeDown, serviceNouns } from '../../analysis/failures/wording';
-import type { PlannedOutage, InterruptionReason } from '../../analysis/maintenance/interruptions';
+import {
+  joinedPeriods,
+  type InterruptionReason,
+  type OutagePeriod,
+  type PlannedOutage,
+} from '../../analysis/maintenance/interruptions';
 import {
   preventsPlan,
   type Maintenance,
@@ -201,14 +206,15 @@ export function explanationOf(cluster: Cluster, alike: readonly [PlannedOutage, 
 
 /** Adds the lesser interruptions of a service to its gravest one. */
 function combined([gravest, ...others]: readonly [PlannedOutage, ...PlannedOutage[]]): PlannedOutage {
-  if (gravest.staysDown) return gravest;
   const all = [gravest, ...others];
+  const periods = joinedPeriods(all);
+  if (gravest.staysDown) return { ...gravest, periods };
   const sum = (parts: readonly { readonly ms: number }[]): number => parts.reduce((total, { ms }) => total + ms, 0);
   const byHost = groupBy(
     all.flatMap(({ during }) => during),
     ({ host }) => host,
   );
-  return { ...gravest, ms: sum(all), during: [...byHost].map(([host, parts]) => ({ host, ms: sum(parts) })) };
+  return { ...gravest, periods, ms: sum(all), during: [...byHost].map(([host, parts]) => ({ host, ms: sum(parts) })) };
 }
 
 /** Groups the interruptions of a plan by their explanation, the gravest first. Each service is listed once. */
@@ -227,10 +233,36 @@ export function groupInterruptions(cluster: Cluster, { interrupted }: Maintenanc
   }));
 }
 
-/** Returns how long an interruption lasts. */
-export function formatInterruption({ ms, staysDown, isPartial }: PlannedOutage): string {
+function lengthsOf(periods: readonly OutagePeriod[]): readonly number[] {
+  return periods.map(({ from_ms, to_ms }) => to_ms - from_ms);
+}
+
+function formatTimes(count: number): string {
+  return count === 2 ? 'twice' : `${count} times`;
+}
+
+/** Returns the longest of some lengths: `40 s`, or `up to 40 s` if they differ. */
+function formatLongest(lengths_ms: readonly number[]): string {
+  const longest = formatSeconds(lengths_ms.reduce((most, ms) => Math.max(most, ms), 0));
+  return lengths_ms.every((ms) => formatSeconds(ms) === longest) ? longest : `up to ${longest}`;
+}
+
+/** Returns how often and how long a service is interrupted: `twice 1 min 24 s`. */
+export function formatInterruption({ periods, staysDown, isPartial }: PlannedOutage): string {
   if (isPartial) return 'only partially online';
-  return staysDown ? 'stays down' : formatSeconds(ms);
+  if (staysDown) return 'stays down';
+  const length = formatLongest(lengthsOf(periods));
+  return periods.length > 1 ? `${formatTimes(periods.length)} ${length}` : length;
+}
+
+/** Returns `is interrupted twice for 1 min 24 s`, from the lengths of the interruptions of each subject. */
+export function describeInterrupted(subjects: readonly (readonly number[])[]): string {
+  const interrupted = subjects.length === 1 ? 'is interrupted' : 'are interrupted';
+  const length = formatLongest(subjects.flat());
+  const most = subjects.reduce((count, lengths_ms) => Math.max(count, lengths_ms.length), 0);
+  if (most === 1) return `${interrupted} for ${length}`;
+  const isEquallyOften = subjects.every((lengths_ms) => lengths_ms.length === most);
+  return `${interrupted} ${isEquallyOften ? '' : 'at most '}${formatTimes(most)} for ${length}`;
 }
 
 /** Returns `2 VMs, 1 other role and 1 guest cluster`. */
@@ -246,15 +278,13 @@ function countServices(kinds: readonly ServiceKind[], machine: MachineWord, isMo
 }
 
 function describeInterruptedCount(plan: Maintenance, machine: MachineWord): string {
-  const sums = new Map<Service, number>();
-  for (const { service, ms } of plan.interrupted) sums.set(service, (sums.get(service) ?? 0) + ms);
-  if (sums.size === 0) return 'No role is interrupted.';
+  const byService = groupBy(plan.interrupted, ({ service }) => service);
+  if (byService.size === 0) return 'No role is interrupted.';
   const services = countServices(
-    [...sums.keys()].map(({ kind }) => kind),
+    [...byService.keys()].map(({ kind }) => kind),
     machine,
   );
-  const longest = formatSeconds([...sums.values()].reduce((one, other) => Math.max(one, other)));
-  const length = sums.size === 1 ? `is interrupted for ${longest}` : `are interrupted for up to ${longest}`;
+  const length = describeInterrupted([...byService.values()].map((outages) => lengthsOf(joinedPeriods(outages))));
   const withoutQuorum = plan.interrupted.filter(losesGuestQuorum).map(({ service }) => service.name);
   return `${[`${services} ${length}`, ...about(withoutQuorum, 'loses quorum', 'lose quorum')].join('. ')}.`;
 }

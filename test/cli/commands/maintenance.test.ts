@@ -275,7 +275,7 @@ disk D { storage = S  volume "D:" }
 group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depends_on = IP }  file_server Server { depends_on = FILES and D } }
 `;
     const { stdout, status } = await run(['maintenance', put(folder, 'files.hacluster', design + files)]);
-    expect(stdout).toMatch(/^Interrupted: FS \(\d+ s\)\.\n {2}Roles without virtual machines cannot move live/m);
+    expect(stdout).toMatch(/^Interrupted: FS \(twice \d+ s\)\.\n {2}Roles without virtual machines cannot move live/m);
     expect(stdout).toContain('If B does, 1 VM and 1 other role stay down: ');
     expect(status).toBe(0);
   });

@@ -36,7 +36,7 @@ describe('the answers of Plan Maintenance', () => {
       designWith([4], '', 'group "FS" { owner = HV-02  file_server "Files" { } }'),
       {},
       'All 3 nodes are updated by 23:01',
-      /^1 role is interrupted for /,
+      /^1 role is interrupted twice for /,
     ],
     [
       'no other host',
