@@ -166,11 +166,11 @@ const maxNames = 3;
 
 function rowOf(group: Group): MoveTableRow {
   const machines = startingMachines(group);
-  if (machines.length === 0) return { group: group.name, detail: 'no VMs' };
+  if (machines.length === 0) return { group: group.name, size: 'no VMs', detail: 'no VMs' };
   const memory = formatMemory(runningMb(machines));
   const names = machines.map(({ name }) => name).filter((name) => name.toLowerCase() !== group.key);
   const machineText = names.length > maxNames ? `${machines.length} VMs` : names.join(', ');
-  return { group: group.name, detail: machineText === '' ? memory : `${machineText}, ${memory}` };
+  return { group: group.name, size: memory, detail: machineText === '' ? memory : `${machineText}, ${memory}` };
 }
 
 /** The table of a design before any move was tried. */

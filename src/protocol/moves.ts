@@ -13,7 +13,7 @@ type MoveTone = 'starts' | 'here' | 'barred' | 'fails';
 /** A possible result of a move. */
 export interface MoveVerdict {
   readonly tone: MoveTone;
-  /** Text of the cell, for example `starts` or `no memory`. */
+  /** The result in a word or two, for example `starts` or `no memory`. */
   readonly word: string;
   /** The result as a sentence, for example `It does not start there: the node has not the memory for it.` */
   readonly sentence: string;
@@ -21,7 +21,9 @@ export interface MoveVerdict {
 
 export interface MoveTableRow {
   readonly group: string;
-  /** Its virtual machines and their memory, for example `8 GB` or `SQL01, SQL02, 24 GB`. */
+  /** The memory of its virtual machines, or `no VMs`. */
+  readonly size: string;
+  /** The same with their names, for example `8 GB` or `SQL01, SQL02, 24 GB`. */
   readonly detail: string;
 }
 

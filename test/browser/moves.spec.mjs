@@ -13,7 +13,7 @@ const name = 'node-in-reserve.hacluster';
 
 /** @param {import('playwright-core').FrameLocator} frame @param {string} group @param {string} verdict */
 const cellOf = (frame, group, verdict) =>
-  frame.locator('tbody tr', { has: frame.locator('th', { hasText: group }) }).locator('td', { hasText: verdict });
+  frame.locator('tbody tr', { has: frame.locator('th', { hasText: group }) }).getByRole('img', { name: verdict });
 
 describe('verifying moves', () => {
   const window = useWindow();

@@ -33,7 +33,7 @@ describe('a restart', () => {
     return panel(page);
   };
   const noMemory = (frame) =>
-    frame.locator('tbody tr', { hasText: 'RECORDS-01' }).locator('td', { hasText: 'no memory' });
+    frame.locator('tbody tr', { hasText: 'RECORDS-01' }).getByRole('img', { name: 'no memory' });
 
   before(async () => {
     const { page, folder } = window();

@@ -81,7 +81,7 @@ describe('a paused run', () => {
     await analyze(page, 'Verify Moves');
     await page.locator('.tab.active', { hasText: 'Planning: node-in-reserve' }).waitFor();
     const moves = panel(page);
-    await moves.locator('tbody tr', { hasText: 'RECORDS-01' }).locator('td', { hasText: 'starts' }).first().click();
+    await moves.locator('tbody tr', { hasText: 'RECORDS-01' }).getByRole('img', { name: 'starts' }).first().click();
     await moves.getByRole('button', { name: 'Step Through' }).click();
     await page.locator('.tab.active', { hasText: 'Diagram: node-in-reserve' }).waitFor();
     await headline(panel(page), 'RECORDS-01');

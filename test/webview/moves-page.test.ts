@@ -41,7 +41,11 @@ const done: ToMovesPage = { ...last, first: table.rows.length, rows: [], state: 
 function large(): { readonly table: MoveTable; readonly cells: ToMovesPage } {
   const [count, width] = [8000, 64];
   const wide = Array.from({ length: width }, (_, index) => `HV-${String(index + 1).padStart(2, '0')}`);
-  const rows = Array.from({ length: count }, (_, index) => ({ group: `VM-${index + 1}`, detail: '4 GB' }));
+  const rows = Array.from({ length: count }, (_, index) => ({
+    group: `VM-${index + 1}`,
+    size: '4 GB',
+    detail: '4 GB',
+  }));
   const letters = (row: number): string => {
     const cells: string[] = wide.map((_, column) => (column === row % width ? 'b' : 'a'));
     if (row % 1000 === 999) cells[63] = 'd';
@@ -120,10 +124,16 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
   };
 
   const looks = ['light', 'dark', 'high-contrast', 'high-contrast-light'] as const;
-  it.each(looks)('describes the result of each cell in words, in the %s theme', async (theme) => {
+  it.each(looks)('explains its signs, and names the result of each cell, in the %s theme', async (theme) => {
     const page = await open(theme);
+    expect(await page.locator('.move-legend li').allInnerTexts()).toEqual([
+      'starts',
+      'is here',
+      'not allowed',
+      'does not start: no memory',
+    ]);
     for (const words of ['starts', 'is here', 'no memory', 'not allowed']) {
-      await page.getByText(words, { exact: true }).first().waitFor();
+      await page.locator(`td [aria-label="${words}"]`).first().waitFor();
     }
     await select(page, 2, 3);
     await page.getByRole('button', { name: 'Step Through' }).waitFor();
@@ -136,6 +146,20 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     await select(page, 2, 1);
     await screenshot(page, 'moves-narrow');
     expect(await overflowOf(page)).toBe(0);
+  });
+
+  it('shows 16 nodes in 540 px, with names of 24 characters', async () => {
+    const page = await blank('light', 540);
+    const names = Array.from({ length: 16 }, (_, index) => `CAMPUS-NORTH-HYPERV-00${index + 10}`);
+    const rows = names.map((group) => ({ group, size: '128 GB', detail: '128 GB' }));
+    await send(page, { type: 'table', table: { ...table, nodes: names, rows } });
+    await page.locator('#move-0-15').waitFor();
+    const overflowing = page.locator('.grid-scroll, .grid th, .grid th > *');
+    await expect
+      .poll(() =>
+        overflowing.evaluateAll((all) => all.filter((element) => element.scrollWidth > element.clientWidth).length),
+      )
+      .toBe(0);
   });
 
   it('goes by keys from cell to cell, to the next failure, and into the simulation of a move', async () => {
@@ -187,7 +211,7 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     const progress = { done: 20, total: 68, run: 12, failed: 0, failedRows: 0 };
     await send(page, { ...first, rows: [], progress });
     await page.getByText('20 of 68 moves verified.').waitFor();
-    await page.getByText('not verified yet').first().waitFor();
+    await page.locator('td [aria-label="not verified yet"]').first().waitFor();
     await page.getByRole('button', { name: 'Stop the verification' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'stop' });
     await send(page, { ...first, rows: [], progress, state: 'stopped' });
@@ -217,7 +241,7 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     await page.keyboard.press('Control+End');
     await page.keyboard.press('Control+End');
     await page.locator('#move-7999-63').waitFor();
-    await expect.poll(() => page.locator('td[role], td[id]').count()).toBeLessThan(800);
+    await expect.poll(() => page.locator('td[role], td[id]').count()).toBeLessThan(1500);
     await page.locator('thead th:has-text("HV-64")').waitFor();
     await page.locator('tbody th:has-text("VM-8000")').waitFor();
     await screenshot(page, 'moves-large');

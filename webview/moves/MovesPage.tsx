@@ -1,17 +1,20 @@
 /** The page *Moves*: whether each role starts on each node. */
 import type { VNode } from 'preact';
-import { useMemo } from 'preact/hooks';
-import type { FromMovesPage, MoveVerdict, ToMovesPage } from '../../src/protocol/moves';
+import { useMemo, useRef } from 'preact/hooks';
+import type { FromMovesPage, MoveTableRow, MoveVerdict, ToMovesPage } from '../../src/protocol/moves';
 import { formatNumber } from '../../src/util/text';
 import { Button, FilterField, LinkButton } from '../shared/controls';
 import { Grid, type CellAt, type GridCell, type GridProps } from '../shared/Grid';
 import { Calculated } from '../shared/waiting';
 import { usePageState, type PageHost } from '../shared/host';
 import { Icon } from '../shared/icons';
+import { useViewport } from '../shared/measure';
 import { DeclarationLinks, NotVerified, Outdated, VerdictLine, WorkStatus } from '../shared/parts';
 import { StateGlyph } from '../shared/drawing';
+import { movesLayout, nameLines } from './layout';
 import {
   describeUnverified,
+  legendOf,
   movesVerdict,
   initialMovesState,
   reduceMoves,
@@ -58,31 +61,79 @@ function Filters({ state: { progress, onlyFailed, words }, act }: FilterProps): 
 function Mark({ tone }: Pick<MoveVerdict, 'tone'>): VNode | null {
   if (tone === 'here') return <span class="home" />;
   if (tone === 'barred') return <span class="dash" />;
-  return <StateGlyph state={tone === 'fails' ? 'failed' : 'online'} />;
+  return tone === 'fails' ? <StateGlyph state="failed" /> : <Icon name="check" size={14} />;
+}
+
+function Legend({ state: { table, rows } }: Pick<PartProps, 'state'>): VNode {
+  const entries = useMemo(() => legendOf({ table, rows }), [table, rows]);
+  return (
+    <ul class="move-legend" aria-label="Legend">
+      {entries.map(({ tone, word }) => (
+        <li key={tone}>
+          <Mark tone={tone} />
+          {word}
+        </li>
+      ))}
+    </ul>
+  );
 }
 
 /** Returns the cell for the result of a move, or a placeholder until it arrives. */
 function cellOf(verdict: MoveVerdict | undefined): GridCell {
-  if (verdict) {
-    const content = (
-      <span class="verdict">
-        <Mark tone={verdict.tone} />
-        {verdict.word}
-      </span>
-    );
-    return { tone: verdict.tone, content };
-  }
+  const word = verdict?.word ?? 'not verified yet';
   const content = (
-    <span class="verdict">
-      <span aria-hidden="true">…</span>
-      <span class="unseen">not verified yet</span>
+    <span class="verdict" role="img" aria-label={word}>
+      {verdict ? <Mark tone={verdict.tone} /> : '…'}
     </span>
   );
-  return { tone: 'open', content };
+  return { tone: verdict?.tone ?? 'open', title: word, content };
 }
 
-/** Widths of the columns, px. */
-const size = { column: 104, name: 232, narrowName: 148, head: 32 } as const;
+function rowHead(row: MoveTableRow, columnWidth: number): ReturnType<GridProps['headOf']> {
+  const lines = nameLines(row, columnWidth);
+  const content = (
+    <div class="role-name">
+      {lines.slice(0, -1).map((line, index) => (
+        <div key={index}>{line}</div>
+      ))}
+      {lines.at(-1) !== '' && <span class="name">{lines.at(-1)}</span>}
+      <span class="quiet">{row.size}</span>
+    </div>
+  );
+  return { title: `${row.group}, ${row.detail}`, content };
+}
+
+interface TableProps extends FilterProps, Pick<GridProps, 'onSelect' | 'onOpen'> {}
+
+const noTable = { nodes: [], rows: [] } as const;
+const noRow = { group: '', size: '', detail: '' } as const;
+
+function Table({ state, act, onSelect, onOpen }: TableProps): VNode {
+  const { table, rows, onlyFailed, words } = state;
+  const view = useRef<HTMLElement>(null);
+  const { width } = useViewport(view);
+  const layout = useMemo(() => movesLayout(table ?? noTable, width), [table, width]);
+  const shown = useMemo(() => rowsShown(state), [table, words, onlyFailed, onlyFailed ? rows : undefined]);
+  return (
+    <main ref={view} class={layout.hasUprightHeads ? 'moves upright-heads' : 'moves'}>
+      <Grid
+        id="move"
+        label="Moves: a row for each role, a column for each node"
+        corner="Role"
+        size={layout}
+        lines={shown}
+        columns={table?.nodes ?? []}
+        headOf={(row) => rowHead(table?.rows[row] ?? noRow, layout.name)}
+        cellOf={(cell) => cellOf(verdictAt(state, cell))}
+        selected={state.selected}
+        isFailure={(cell) => verdictAt(state, cell)?.tone === 'fails'}
+        onSelect={onSelect}
+        onOpen={onOpen}
+      />
+      {table && shown.length === 0 && <Nothing state={state} act={act} />}
+    </main>
+  );
+}
 
 /** The details of the selected cell. */
 function Details({ state, send }: PartProps): VNode {
@@ -152,9 +203,7 @@ export function MovesPage({ host }: { readonly host: PageHost<ToMovesPage, FromM
   const { earlier } = newest;
   const state = { ...newest, ...earlier };
   const { send } = host;
-  const { table, rows, onlyFailed, words, refused, failed, outdated } = state;
-  const shown = useMemo(() => rowsShown(state), [table, words, onlyFailed, onlyFailed ? rows : undefined]);
-  const nodes = useMemo(() => (table?.nodes ?? []).map((name) => ({ name })), [table]);
+  const { table, refused, failed, outdated } = state;
   const select = (cell: CellAt): void => {
     if (earlier) return;
     act({ type: 'select', cell });
@@ -166,19 +215,6 @@ export function MovesPage({ host }: { readonly host: PageHost<ToMovesPage, FromM
   };
 
   const goTo = (place: { readonly uri: string; readonly line: number }): void => send({ type: 'place', ...place });
-  const headOf = (row: number): ReturnType<GridProps['headOf']> => {
-    const { group = '', detail = '' } = table?.rows[row] ?? {};
-    const content = [
-      <span key="name" class="name">
-        {group}
-      </span>,
-      <span key="detail" class="quiet">
-        {detail}
-      </span>,
-    ];
-    return { title: `${group}, ${detail}`, content };
-  };
-
   const unverified = describeUnverified(state);
   const again = (): void => send({ type: 'again' });
 
@@ -197,23 +233,8 @@ export function MovesPage({ host }: { readonly host: PageHost<ToMovesPage, FromM
         <Calculated isOutdated={outdated || earlier !== undefined}>
           <VerdictLine verdict={movesVerdict(state)} />
           <Filters state={state} act={act} />
-          <main class="moves">
-            <Grid
-              id="move"
-              label="Moves: a row for each role, a column for each node"
-              corner="Role"
-              size={size}
-              lines={shown}
-              columns={nodes}
-              headOf={headOf}
-              cellOf={(cell) => cellOf(verdictAt(state, cell))}
-              selected={state.selected}
-              isFailure={(cell) => verdictAt(state, cell)?.tone === 'fails'}
-              onSelect={select}
-              onOpen={open}
-            />
-            {table && shown.length === 0 && <Nothing state={state} act={act} />}
-          </main>
+          <Legend state={state} />
+          <Table state={state} act={act} onSelect={select} onOpen={open} />
           <Details state={state} send={send} />
           {unverified !== '' && <div class="foot">{unverified}</div>}
         </Calculated>

@@ -8,6 +8,7 @@ import type {
   ToMovesPage,
 } from '../../src/protocol/moves';
 import { verdictLetter, verdictIndex } from '../../src/protocol/pages';
+import { distinct, groupBy } from '../../src/util/arrays';
 import { formatCount, formatNumber, paragraph } from '../../src/util/text';
 import type { CellAt } from '../shared/Grid';
 import type { PageVerdict } from '../shared/parts';
@@ -117,6 +118,19 @@ export function movesVerdict({ progress, work, table }: MovesState): PageVerdict
     title: `${formatNumber(failedRows)} of ${roles} ${verb} not start on every possible owner`,
     detail,
   };
+}
+
+/** Returns the signs that the table has, each with its meaning. All failures share one sign. */
+export function legendOf({
+  rows,
+  table,
+}: Pick<MovesState, 'table' | 'rows'>): readonly Pick<MoveVerdict, 'tone' | 'word'>[] {
+  const letters = rows.join('');
+  const shown = (table?.verdicts ?? []).filter((_, index) => letters.includes(verdictLetter(index)));
+  return [...groupBy(shown, ({ tone }) => tone)].map(([tone, verdicts]) => {
+    const words = distinct(verdicts.map(({ word }) => word)).join(', ');
+    return { tone, word: tone === 'fails' ? `does not start: ${words}` : words };
+  });
 }
 
 /** Says which moves were left out; empty if none was. */

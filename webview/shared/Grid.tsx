@@ -5,8 +5,15 @@ import { letterOfKey } from './keys';
 
 export type { CellAt };
 
-/** Height of a row and width of a narrow table, in px. */
-const sizes = { row: 32, narrow: 640 } as const;
+/** In px. */
+export interface GridSize {
+  /** The widths of the names of the rows, and of each other column. */
+  readonly name: number;
+  readonly column: number;
+  /** The heights of the head, and of each other row. */
+  readonly head: number;
+  readonly row: number;
+}
 
 /** The content and style of a cell. */
 export interface GridCell {
@@ -22,11 +29,10 @@ export interface GridProps {
   /** Name of the table, and of its first column. */
   readonly label: string;
   readonly corner: ComponentChildren;
-  /** Widths of the columns and of the names of the rows, and the height of the head, px. */
-  readonly size: { readonly column: number; readonly name: number; readonly narrowName: number; readonly head: number };
+  readonly size: GridSize;
   /** Rows by their numbers, and headings between them. */
   readonly lines: readonly (number | string)[];
-  readonly columns: readonly { readonly name: string; readonly detail?: string }[];
+  readonly columns: readonly string[];
   readonly headOf: (row: number) => { readonly title: string; readonly content: ComponentChildren };
   readonly cellOf: (cell: CellAt) => GridCell;
   readonly selected: CellAt | undefined;
@@ -38,10 +44,6 @@ export interface GridProps {
 
 export function Grid(props: GridProps): VNode {
   const { label, corner, size, lines, columns: heads, headOf, cellOf, selected, isFailure, onSelect, onOpen } = props;
-  const widthsIn = (width: number): readonly number[] => {
-    const isTight = width > 0 && width < Math.min(sizes.narrow, size.name + heads.length * size.column);
-    return [isTight ? size.narrowName : size.name, ...heads.map(() => size.column)];
-  };
   const keys = (event: KeyboardEvent): void => {
     if (event.altKey) return;
     const { key, ctrlKey, metaKey, shiftKey } = event;
@@ -60,13 +62,9 @@ export function Grid(props: GridProps): VNode {
     if (cell) then(cell);
   };
   const columnHead = (column: number): CellProps => {
-    const { name, detail } = heads[column] ?? {};
+    const name = heads[column];
     if (name === undefined) return { class: 'corner', children: corner };
-    return {
-      class: selected?.column === column ? 'along' : undefined,
-      title: detail === undefined ? name : `${name}, ${detail}`,
-      children: [name, detail !== undefined && <span class="quiet">{detail}</span>],
-    };
+    return { class: selected?.column === column ? 'along' : undefined, title: name, children: <span>{name}</span> };
   };
   const bodyCell = ({ row, column }: CellAt): CellProps => {
     const isInRow = selected?.row === row;
@@ -89,8 +87,8 @@ export function Grid(props: GridProps): VNode {
         onClick: (event) => act(event, onSelect),
         onDblClick: (event) => act(event, onOpen),
       }}
-      widthsIn={widthsIn}
-      heights={{ head: size.head, row: sizes.row }}
+      widthsIn={() => [size.name, ...heads.map(() => size.column)]}
+      heights={size}
       firstColumn={-1}
       lines={lines}
       headOf={columnHead}
