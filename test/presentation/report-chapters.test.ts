@@ -54,7 +54,7 @@ describe('the chapters of the report', () => {
     ['Networks and cabling', /\| NIC2 \| LAN1 \| .* \| H3 \|/, cabledDesign('adapter NIC2 { switch = LAN1 }')],
     ['Copies', '| CSV1 | SouthSAN | synchronous | automatic |', replicatedDesign],
     ['What each failure does', /\| Records \(Top\) \|.* △ /, clinic],
-    ['Lost data', /\| Lost data \| CSV \| SAN \|\n.*\n\| Shop \(Gold\) \| △ 24h \| △ 24h \|/, tieredDesign()],
+    ['Lost data', /\| Lost data \| disk CSV \| storage SAN \|\n.*\n\| Shop \(Gold\) \| 24h \| 24h \|/, tieredDesign()],
     ['What stays down', '| Storage Array · single point of failure |', clinic],
     ['What stays down', '| Storage Array · single point of failure, accepted |', accepted],
     ['Downtime in a year', /Down about .* a year/, rated],
