@@ -49,10 +49,10 @@ describe.skipIf(!hasBrowser)('the page Failures (needs scripts/workbench)', () =
   };
   const selected = (page: Page) => cellsAt(page, '[aria-selected=true]');
 
-  it('begins with the gravest cell and its card, and asks for nothing', async () => {
+  it('begins with the cell of its headline and its card, and asks for nothing', async () => {
     const answer = failuresPageOf(shop);
     const page = await open(answer);
-    expect(await selected(page)).toEqual(['MAIL 11h']);
+    expect(await selected(page)).toEqual(['Shop 10h']);
     expect((await page.locator('[aria-label="Selected cell"]').allInnerTexts()).join()).toContain(answer.card?.title);
     expect(await lastSent(page)).not.toMatchObject({ type: 'ask' });
     expect(await countOf(page, 'tbody td[tabindex="0"]')).toBe(1);
@@ -71,7 +71,8 @@ describe.skipIf(!hasBrowser)('the page Failures (needs scripts/workbench)', () =
     const last = await countOf(page, 'thead th');
     await page.locator('[role=grid] td[aria-selected=true]').focus();
     for (const [key, row, column] of [
-      ['Home', 2, 1],
+      ['Home', 1, 1],
+      ['ArrowDown', 2, 1],
       ['ArrowUp', 1, 1],
       ['ArrowRight', 1, 2],
       ['ArrowDown', 2, 2],
@@ -89,7 +90,7 @@ describe.skipIf(!hasBrowser)('the page Failures (needs scripts/workbench)', () =
   it('opens an application into its members with the keys', async () => {
     const page = await open(failuresPageOf(shop));
     await page.locator('[role=grid] td[aria-selected=true]').focus();
-    for (const key of ['ArrowUp', 'Home', 'ArrowLeft', 'Enter']) await page.keyboard.press(key);
+    for (const key of ['Home', 'ArrowLeft', 'Enter']) await page.keyboard.press(key);
     await expect.poll(() => countOf(page, 'tbody tr')).toBe(4);
     expect(await countOf(page, 'tbody [aria-expanded=true]')).toBe(1);
     await page.keyboard.press('Enter');
@@ -120,7 +121,7 @@ describe.skipIf(!hasBrowser)('the page Failures (needs scripts/workbench)', () =
   it('switches to the lost data, and keeps its selection', async () => {
     const page = await open(failuresPageOf(shop));
     await page.getByRole('button', { name: 'Lost data' }).click();
-    await expect.poll(() => selected(page)).toEqual(['MAIL 24h']);
+    await expect.poll(() => selected(page)).toEqual(['Shop 24h']);
     expect((await cellsAt(page, '')).filter((cell) => /\d[sm]$/.test(cell))).toEqual([]);
   });
 
@@ -144,7 +145,7 @@ describe.skipIf(!hasBrowser)('the page Failures (needs scripts/workbench)', () =
 
   it('accepts the risk of a single point of failure', async () => {
     const page = await open(failuresPageOf(shop));
-    await page.locator('[role=grid] td[aria-label^="If SAN is lost, Shop"]').click();
+    await page.locator('[role=grid] td[aria-label^="If SAN is lost, MAIL"]').click();
     await reply(page, shop, { topic: 'card' });
     await page.getByRole('button', { name: 'Accept the Risk' }).click();
     const fix = { action: 'acceptPoint', kind: 'storage', name: 'SAN' };
