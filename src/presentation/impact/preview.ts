@@ -7,7 +7,7 @@ import type { Cluster } from '../../model/cluster';
 import type { Run } from '../../run/trace';
 import { formatSome } from '../../util/text';
 import { describeResult } from '../result/headline';
-import { describeAction } from '../timeline/actions';
+import { describeActionInSentence } from '../timeline/actions';
 import { clusterAfterFailure } from './after-failure';
 import { failureEffects } from './effects';
 import { impactNodes } from './nodes';
@@ -30,7 +30,7 @@ export function* previewOfRun(cluster: Cluster, run: Run): Generator<unknown, Fa
   const withoutOutage = (): string =>
     mark === 'green' && faults.length > 0 ? whyNothingStops(cluster, run, faults) : sentence;
   const notes = hasOutage ? impactNotes(cluster, run) : [{ mark, text: withoutOutage() }];
-  const title = `If ${formatSome(actions.map(describeAction))}`;
+  const title = `If ${formatSome(actions.map(describeActionInSentence))}`;
   return {
     actions: run.input.actions.map(({ text }) => text),
     sentence: { lead: `${title}: ${headline}`, rest: '.' },

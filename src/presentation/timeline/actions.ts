@@ -46,21 +46,31 @@ export function subjectName({ kind, name }: Subject): string {
   return kind === 'witness' ? 'Witness' : name;
 }
 
-/** Returns `HostA fails` for the action `fail node HostA`. */
-export function describeAction(action: TraceEvent): string {
+/** `begin` gets the words that do not begin with a name. */
+function wordsOfAction(action: TraceEvent, begin: (words: string) => string): string {
   const { subject, text } = action;
   const verb = verbOf(action);
   if (subject.kind === 'link')
-    return `The link ${subject.name} ${verb === actionVerbs['connect'] ? 'is repaired' : 'fails'}`;
+    return begin(`the link ${subject.name} ${verb === actionVerbs['connect'] ? 'is repaired' : 'fails'}`);
   if (formOf(action) === 'move witness') return `${subject.name} has the witness`;
   const other = action.action?.phrase.arguments[1]?.words[0]?.text ?? '';
   const target =
     verb === actionVerbs['connect'] ? ` to ${other}` : verb === actionVerbs['disconnect'] ? ` from ${other}` : '';
   if (verb) return `${subjectName(subject)} ${verb[0]}${target}`;
-  if (formOf(action) === 'force quorum') return `Quorum is forced on ${subject.name}`;
+  if (formOf(action) === 'force quorum') return begin(`quorum is forced on ${subject.name}`);
   if (formOf(action) === 'force failover') return `${subject.name} is forced to fail over`;
-  if (formOf(action) === 'heal partition') return 'The partition ends';
-  return formOf(action) === 'partition' ? 'The cluster is partitioned' : capitalised(text);
+  if (formOf(action) === 'heal partition') return begin('the partition ends');
+  return begin(formOf(action) === 'partition' ? 'the cluster is partitioned' : text);
+}
+
+/** Returns `HostA fails` for the action `fail node HostA`. */
+export function describeAction(action: TraceEvent): string {
+  return wordsOfAction(action, capitalised);
+}
+
+/** The same in the middle of a sentence: `the link A to B fails`. */
+export function describeActionInSentence(action: TraceEvent): string {
+  return wordsOfAction(action, (words) => words);
 }
 
 /** Returns `HostA and HostB fail`, or lists actions of different kinds. */

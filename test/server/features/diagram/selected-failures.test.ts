@@ -170,7 +170,8 @@ describe('the failure of the selected element', () => {
         const run = await start(client, element);
         const shown = await client.request(runRequest, { uri, run });
         const plan = (await client.request(recoveryRequest, { uri, run }))?.recovery?.plan;
-        expect(outcome.sentence.lead).toBe(`If ${shown?.title}: ${(plan ?? shown?.phases.at(-1))?.headline}`);
+        const failure = shown?.title.replace(/^The link/, 'the link');
+        expect(outcome.sentence.lead).toBe(`If ${failure}: ${(plan ?? shown?.phases.at(-1))?.headline}`);
         // In a run, a resource would fail on its owner at that step.
         client.debug(run, { seq: 3, type: 'request', command: 'disconnect', arguments: {} });
         await expect.poll(() => client.request(runRequest, { uri, run }), { interval: 2, timeout: 30_000 }).toBeNull();
