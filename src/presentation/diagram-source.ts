@@ -140,7 +140,7 @@ const factsOf = memoize((run: Run, cluster: Cluster): RunFacts => {
   }
   for (const { name } of shownAsUntested(cluster, run)) changing.add(name.toLowerCase());
   const action = run.events.find(({ kind }) => kind === 'action');
-  const beforeActions = action && action.time_ms > 0 ? historyOf(run).at(action.id - 1) : run.initial;
+  const beforeActions = action && action.id > 1 ? historyOf(run).at(action.id - 1) : run.initial;
   const startsAndFailovers = run.events.filter(
     ({ subject, to, details }) =>
       (subject.kind === 'cluster' && subject.cluster === undefined && to === 'running') ||

@@ -293,6 +293,7 @@ const wordings: Readonly<Record<FactKind, Describe>> = {
   awaitsRoles: (facts) => `${say(facts, 'waits', 'wait')} for the roles that must start first`,
   retried: describeRetries,
 
+  downBefore: (facts) => say(facts, 'was already down', 'were already down'),
   down: describeDown,
   partlyDown: (facts) => say(facts, 'stops in part', 'stop in part'),
   paused: describePauses,

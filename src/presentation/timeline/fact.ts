@@ -5,6 +5,7 @@ import type { EventFactKind, WaitKind } from './event-facts';
 
 /** How an outage begins, gets worse or ends. */
 export type OutageFactKind =
+  | 'downBefore'
   | 'down'
   | 'partlyDown'
   | 'paused'

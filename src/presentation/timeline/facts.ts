@@ -9,8 +9,8 @@ import { eventOf, formOf, subjectOf, type Run, type TraceEvent } from '../../run
 import { present } from '../../util/arrays';
 import { factKindOf, reliesOn, waitEndedBy } from './event-facts';
 import { factOf, type Fact } from './fact';
-import { outageFacts } from './outage-facts';
-import type { Phase } from './phases';
+import { downBeforeFacts, outageFacts } from './outage-facts';
+import { openingAction, type Phase } from './phases';
 import { futileRetries } from './retries';
 import { reduceRoleFacts, roleOf } from './role-facts';
 
@@ -91,11 +91,12 @@ function inOrder(facts: readonly Fact[]): readonly Fact[] {
   return facts.toSorted((left, right) => left.step - right.step);
 }
 
-/** Returns the facts after the step `before`, in the order in which they happen. */
+/** Returns the facts after the step `before`, in the order in which they happen. Those of the first phase begin with its action. */
 export function factsOfPhase(cluster: Cluster, run: Run, phase: Phase, before: number): readonly Fact[] {
   if (phase.kind === 'result') return [];
   if (phase.kind === 'waits') return waitFacts(cluster, run, phase);
-  const events = run.events.slice(before, phase.stop);
+  const action = openingAction(run, phase);
+  const events = run.events.slice(action ? action.id - 1 : before, phase.stop);
   const ofEvents = events.flatMap((event) => eventFacts(cluster, run, event));
   const facts = inOrder([
     ...ofEvents,
@@ -103,5 +104,6 @@ export function factsOfPhase(cluster: Cluster, run: Run, phase: Phase, before: n
     ...outageFacts(cluster, run, events),
     ...(events.some((event) => isDriveAction(formOf(event))) ? poolHealth(cluster, run, phase.stop) : []),
   ]);
-  return reduceRoleFacts(cluster, run, withoutImplied(facts));
+  const downBefore = action ? downBeforeFacts(cluster, run, action, phase.stop) : [];
+  return [...reduceRoleFacts(cluster, run, withoutImplied(facts)), ...downBefore];
 }

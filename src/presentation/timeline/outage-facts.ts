@@ -6,7 +6,16 @@ import { isOfApplication } from '../../run/outages';
 import { firstStepOfOutage, outageAt } from '../../run/status/outage-steps';
 import type { ShownState } from '../../run/status/states';
 import { statusesAt, type Statuses } from '../../run/status/statuses';
-import { eventOf, subjectKey, subjectOf, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import {
+  actionBehind,
+  eventOf,
+  subjectKey,
+  subjectOf,
+  type Outage,
+  type Run,
+  type Subject,
+  type TraceEvent,
+} from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { applicationsDownAt } from '../result/applications';
@@ -16,7 +25,12 @@ function isOpenAt(run: Run, outage: Outage, step: number): boolean {
   return step < (outage.ended ?? Infinity) && firstStepOfOutage(run, outage) <= step;
 }
 
-/** The outages of a run by the ids of the events in which they begin and end. It includes the roles of guest clusters. */
+/** Checks whether an outage lasts from the start of a run, and ends without any of its actions. */
+function isLateStart({ events, input }: Run, { began, ended }: Outage): boolean {
+  return input.actions.length > 0 && began === null && actionBehind(events, ended) === undefined;
+}
+
+/** The outages of a run by the ids of the events in which they begin and end. It includes the roles of guest clusters, but not the end of a late start. */
 export const outageEdges = memoize((run: Run) => {
   const guestsOfRoles = new Map<string, string>();
   for (const { subject } of run.events)
@@ -34,7 +48,10 @@ export const outageEdges = memoize((run: Run) => {
       outages.filter((outage) => !followsRole(outage)),
       (outage) => firstStepOfOutage(run, outage),
     ),
-    ending: groupBy(outages, ({ ended }) => ended),
+    ending: groupBy(
+      outages.filter((outage) => !isLateStart(run, outage)),
+      ({ ended }) => ended,
+    ),
   };
 });
 
@@ -134,6 +151,15 @@ function applicationFacts(cluster: Cluster, run: Run, events: readonly TraceEven
     ...[...after].filter((subject) => !before.has(subject)).map((subject) => ({ ...loss, subject })),
     ...cluster.applications.all.filter(isBack).map(returnOf),
   ];
+}
+
+/** Returns the services that are down just before an action. They are reported last, at `step`. */
+export function downBeforeFacts(cluster: Cluster, run: Run, action: TraceEvent, step: number): readonly Fact[] {
+  const open = ofServices(run.outages).filter((outage) => isOpenAt(run, outage, action.id - 1));
+  return withoutImplied(
+    cluster,
+    open.map(({ subject }) => ({ kind: 'downBefore', subject, step, event: action })),
+  );
 }
 
 /** Returns the outages that begin or end in some events, which follow each other. */

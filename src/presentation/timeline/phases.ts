@@ -221,7 +221,10 @@ function timeInWait({ events }: Run, id: number): number {
 function phasesOfEpisode(run: Run, episode: Range): readonly Phase[] {
   const divider = new EpisodeDivider(run, episode);
   const events = run.events.slice(episode.first - 1, episode.last);
-  for (const instant of groupBy(events, ({ time_ms }) => time_ms).values()) divider.add(instant);
+  // What happens before the action has no phase of its own.
+  const from_ms = events.find(({ kind }) => kind === 'action')?.time_ms ?? 0;
+  for (const [time_ms, instant] of groupBy(events, (event) => event.time_ms))
+    if (time_ms >= from_ms) divider.add(instant);
   const { drafts } = divider;
   if (drafts.length === 0) return [{ kind: 'action', ...episode, stop: episode.last, episode }];
   return drafts.map(({ kind, first, stop }, index) => {
@@ -248,6 +251,11 @@ export const phasesOf = memoize((run: Run): readonly Phase[] =>
     .flatMap((episode) => phasesOfEpisode(run, episode))
     .flatMap((phase) => (phase.last === run.events.length ? withResult(phase) : phase)),
 );
+
+/** Returns the first action of a run, if it is in its first phase and this is that phase. */
+export function openingAction({ events }: Run, { first, stop }: Pick<Phase, 'first' | 'stop'>): TraceEvent | undefined {
+  return first === 1 ? events.slice(0, stop).find(({ kind }) => kind === 'action') : undefined;
+}
 
 /** Returns the time at which the wait after a step is shown; undefined if none follows. */
 export function waitingTimeAfter(run: Run, step: number): number | undefined {

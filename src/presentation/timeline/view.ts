@@ -9,6 +9,7 @@ import { runToEnd } from '../../util/slices';
 import { actionRows } from './actions';
 import { candidateRows } from './event-details';
 import { layersOf } from './layers';
+import { openingAction } from './phases';
 import { timelineRows } from './rows';
 import { describePhases, describeRun } from './story';
 
@@ -38,7 +39,7 @@ export function* timelineInSlices(
   const { events, end_ms } = run;
   const phases = describePhases(cluster, run).map((phase) => ({
     ...phase,
-    decisions: decisionsIn(cluster, run, events.slice(phase.first - 1, phase.stop)),
+    decisions: decisionsIn(cluster, run, events.slice((openingAction(run, phase)?.id ?? phase.first) - 1, phase.stop)),
   }));
   yield;
   const rows = yield* timelineRows(cluster, run);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { describeFacts } from '../../../src/presentation/timeline/fact-words';
 import { factsOfPhase } from '../../../src/presentation/timeline/facts';
-import { phasesOf } from '../../../src/presentation/timeline/phases';
+import { openingAction, phasesOf } from '../../../src/presentation/timeline/phases';
 import { futileRetries } from '../../../src/presentation/timeline/retries';
 import { historyOf } from '../../../src/run/history';
 import type { TraceEvent } from '../../../src/run/trace';
@@ -32,7 +32,10 @@ it('each phase has something to tell, agrees with its picture, and leaves out no
         if (kind === 'moved') expect(state.get('group', subject.name, 'owner') ?? node).toBe(node);
       }
     }
-    const untold = run.events.filter((event) => !told.has(event) && !futileRetries(run).has(event.id));
+    const action = phases[0] && openingAction(run, phases[0]);
+    const untold = run.events
+      .slice(action?.id)
+      .filter((event) => !told.has(event) && !futileRetries(run).has(event.id));
     expect(untold.filter(isEssential).map((event) => event.text)).toEqual([]);
   });
   fc.assert(property, { numRuns: propertyRuns(200) });

@@ -20,6 +20,19 @@ const eight = Array.from({ length: 8 }, (_, index) => machine(`M${index}`, index
   '',
 );
 
+describe('a role that is down before the failure', () => {
+  const overfull = head + machine('First').replace('2GB', '20GB') + machine('Late').replace('2GB', '20GB');
+
+  it.each([
+    ['at 0s fail node HV-01', 'HV-01 loses power', 'First stops. Late was already down.'],
+    ['at 20m fail node HV-01', 'HV-01 loses power', 'First stops.'],
+  ])('is not the title of the first phase, and has no phase of its own: %s', (action, headline, sentence) => {
+    const { phases } = runViewOf(...runOf(overfull, action), identity);
+    expect(phases[0]).toMatchObject({ headline, sentence, decisions: [] });
+    expect(phases.map(({ label }) => label)).toEqual(['Fails', 'Detected', 'Waits', 'Fails over', 'Available']);
+  });
+});
+
 describe('the subject of a run', () => {
   it.each([
     ['', 'M4', 'M4'],
