@@ -12,6 +12,7 @@ import { label } from '../../paint/marks';
 import { wrapText } from '../../paint/text';
 import { deviceCard, elementCard, storageCard } from '../elements';
 import type { ViewInput } from '../input';
+import type { Folding } from './nodes';
 
 type Destination = NonNullable<ReturnType<typeof destinationOf>>;
 
@@ -49,14 +50,16 @@ function destinationCard(destination: Destination, input: ViewInput): Card {
 const [trunkX, lineHeight, maxCardWidth, maxArrowLength] = [14, 14, 260, 300];
 
 /** Lays out a row for each destination. Its arrow begins at the shape above, where the cluster ends. */
-export function destinationArea(input: ViewInput): LayoutBlock {
-  const { cluster, width } = input;
+export function destinationArea(input: ViewInput, folding: Folding): LayoutBlock {
+  const { cluster, width, source, pinned } = input;
   const cardWidth = Math.min(maxCardWidth, Math.floor(width * 0.45));
   const left = Math.min(maxArrowLength, width - cardWidth);
   const rows = [...copiesByDestination(cluster)].flatMap(([destination, copies]) => {
     if (!destination) return [];
     const texts = copies.map((copy) => `${copy.name}: ${copy.kind} every ${formatDuration(intervalOf(cluster, copy))}`);
     const own: Card = { ...destinationCard(destination, input), bold: true, description: texts.join(', ') };
+    const isTouched = pinned.has(own.id) || source.run?.changing.has(destination.key) === true;
+    if (folding.untouched && !isTouched) return [];
     const card = isOnlyDestination(cluster, destination)
       ? own
       : ({ ...own, id: `destination:${own.id}`, detail: 'in this cluster', state: undefined, style: 'note' } as const);

@@ -59,10 +59,11 @@ export interface Folding {
   /** A node with up to this many roles has a card for each. Left out: `maxRolesInColumn` for each column. */
   readonly namedRoles?: number;
   readonly networks?: boolean;
+  /** Leaves out the networks, servers and destinations of copies that the run does not touch. */
+  readonly untouched?: boolean;
   readonly secondLines?: boolean;
   readonly storage?: boolean;
   readonly unaffectedRoles?: boolean;
-  readonly unaffectedServers?: boolean;
   readonly affectedRoles?: boolean;
 }
 

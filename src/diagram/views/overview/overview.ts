@@ -4,7 +4,7 @@
  */
 
 import { adaptersOf } from '../../../model/cabling';
-import type { Network } from '../../../model/elements';
+import type { ClusterNode, Network } from '../../../model/elements';
 import { isConnected } from '../../../model/networks';
 import { reaches } from '../../../model/owners';
 import { siteOf } from '../../../model/sites';
@@ -48,10 +48,10 @@ import { movableRoleCard, roleNoun, rolesOf, stateDetail, type Role } from '../r
 const foldings: readonly Folding[] = [
   {},
   { networks: true },
-  { networks: true, secondLines: true },
-  { networks: true, secondLines: true, storage: true },
-  { networks: true, secondLines: true, storage: true, unaffectedRoles: true },
-  { networks: true, secondLines: true, storage: true, unaffectedRoles: true, unaffectedServers: true },
+  { networks: true, untouched: true },
+  { networks: true, untouched: true, secondLines: true },
+  { networks: true, untouched: true, secondLines: true, storage: true },
+  { networks: true, untouched: true, secondLines: true, storage: true, unaffectedRoles: true },
 ];
 
 /** More networks share one bar. */
@@ -225,9 +225,7 @@ function deviceCards(input: ViewInput, folding: Folding): readonly Card[] {
     });
   const servers = cluster.servers.all
     .filter((server) => !isOnlyDestination(cluster, server))
-    .filter(
-      ({ key, name }) => !folding.unaffectedServers || pinned.has(ids.server(name)) || source.run?.changing.has(key),
-    );
+    .filter(({ key, name }) => !folding.untouched || pinned.has(ids.server(name)) || source.run?.changing.has(key));
   const cards = [...[...servers, ...switches].map((device) => deviceCard(device, input)), ...adapters];
   const keyOf = ({ kind, state }: Card): string => `${kind}/${state ?? ''}`;
   return mergeAlike(cards, input, { scope: 'devices', over: maxDevices, keyOf }).map(
@@ -242,6 +240,14 @@ function deviceCards(input: ViewInput, folding: Folding): readonly Card[] {
   );
 }
 
+/** Checks whether a network is selected, changes in the run, or is not whole. */
+function isTouched({ id, network, state }: NetworkItem, input: ViewInput): boolean {
+  const { cluster, statuses, pinned } = input;
+  const lacksLink = (node: ClusterNode): boolean =>
+    isConnected(node, network) && !statuses.infrastructure.hasLink(node, network);
+  return pinned.has(id) || state !== 'up' || networkChanges(network, input) || cluster.nodes.all.some(lacksLink);
+}
+
 function layOut(
   input: PreviewInput,
   roles: readonly Role[],
@@ -249,7 +255,9 @@ function layOut(
   folding: Folding,
 ): LayoutBlock {
   const { cluster, width } = input;
-  const networks = cluster.networks.all.map((network) => ({ ...networkCard(network, input), network }));
+  const networks = cluster.networks.all
+    .map((network) => ({ ...networkCard(network, input), network }))
+    .filter((item) => !folding.untouched || isTouched(item, input));
   const over = folding.networks === true ? 1 : maxNetworks;
   const bars = mergeAlike(networks, input, {
     scope: 'networks',
@@ -277,7 +285,7 @@ function layOut(
     [
       devices,
       connected,
-      destinationArea(input),
+      destinationArea(input, folding),
       storage.witnessLine,
       cardGrid(nodes?.hasLinks === true ? [] : linkCards(links, input), width),
       unplacedArea(roles, input, folding),
@@ -348,7 +356,7 @@ function fit(input: PreviewInput, now: ReturnType<typeof prepare>): LayoutBlock 
   if (!source.run && canFit && options.isImage !== true)
     return now.layOut(foldingAtRest(now.hosts, shownLinks(input), input));
   if (!source.run || height === undefined) return now.layOut({});
-  if (!canFit) return now.layOut({ networks: true, secondLines: true, storage: true });
+  if (!canFit) return now.layOut({ networks: true, untouched: true, secondLines: true, storage: true });
   // The end of the run has to fit too, so that most steps have the same layout.
   const end = source.at && { ...source.at, step: source.at.run.events.length };
   const atEnd = viewInputOf({ ...source, at: end, state: source.run.final, findings: [] }, options);
