@@ -62,7 +62,7 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
       steps.push(await stepOf(page));
       expect(await page.locator('.headline.event').count()).toBe(0);
       const [, time_ms] = await positionOf(page);
-      expect((await textsOf(page, '.stepper .current .when')).join()).toContain(`${Number(time_ms) / 1000} s`);
+      expect((await textsOf(page, '.stepper .current .when')).join()).toContain(`${Number(time_ms) / 1000}\u00A0s`);
     }
     expect(steps).toHaveLength(count);
     await button(page, 'Back').click();
@@ -105,6 +105,21 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
         expect(await unreadable(page)).toEqual([]);
       } while (await next(page));
     });
+  });
+
+  it.each([540, 1100])('always shows the outage of the subject in %d px', async (width) => {
+    const page = await open(exampleText('hyper-converged'), { size: [width, 600], faults: ['0s fail node HCI-2'] });
+    do {
+      const lane = await page.locator('.timeline li', { hasText: 'ERP database' }).boundingBox();
+      expect((lane?.y ?? NaN) + (lane?.height ?? NaN)).toBeLessThanOrEqual(600);
+    } while (await next(page));
+  });
+
+  it('says nothing about remedies if none helps a green run', async () => {
+    const page = await open(exampleText('sql-two-sites'), { faults: ['0s fail node DB1'] });
+    await page.locator('.phases button').last().click();
+    await page.locator('.downtime').waitFor();
+    await expect.poll(() => page.locator('.remedies').count(), { timeout: 20_000 }).toBe(0);
   });
 
   it('keeps nodes and buttons in their places, and ends with the result', async () => {

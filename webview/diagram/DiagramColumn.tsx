@@ -1,4 +1,4 @@
-/** Arranges a diagram with the texts around it. The head, the phases and the drawer are always on the screen. */
+/** Arranges a diagram with the texts around it. The head, the drawer and the foot are always on the screen. */
 
 import type { ComponentChildren, VNode } from 'preact';
 import './diagram-column.css';
@@ -15,7 +15,8 @@ export interface ColumnParts {
 }
 
 interface DiagramColumnProps extends ColumnParts {
-  readonly stepper?: ComponentChildren;
+  /** The time line and the phases of a run. */
+  readonly foot?: ComponentChildren;
   /** What comes before the diagram, and scrolls with it. */
   readonly summary?: ComponentChildren;
   /** What follows the diagram. */
@@ -23,7 +24,7 @@ interface DiagramColumnProps extends ColumnParts {
 }
 
 export function DiagramColumn(props: DiagramColumnProps): VNode {
-  const { width, drawingWidth, head, drawing, details, hasDrawer, stepper, summary, children } = props;
+  const { width, drawingWidth, head, drawing, details, hasDrawer, foot, summary, children } = props;
   return (
     <main class="diagram-column" style={{ '--column-width': `${width}px` }}>
       <div>{head}</div>
@@ -38,7 +39,7 @@ export function DiagramColumn(props: DiagramColumnProps): VNode {
         </div>
       </div>
       {hasDrawer && details}
-      {stepper}
+      {foot}
     </main>
   );
 }

@@ -3,6 +3,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import { formatDuration } from '../../src/diagram/labels';
+import { withUnbrokenFigures } from '../../src/diagram/paint/text';
 import type { PhaseView, RunView } from '../../src/protocol/timeline';
 import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
@@ -40,7 +41,7 @@ function classesOf(one: PhaseView, { view: { phases }, phase }: PhasesProps): st
 
 /** Away from its stop, the current phase shows the time of the step. */
 function timeOf(listed: PhaseView, { phase, step, time_ms }: PhasesProps): string {
-  return listed === phase && step !== phase.stop ? formatDuration(time_ms) : listed.when;
+  return withUnbrokenFigures(listed === phase && step !== phase.stop ? formatDuration(time_ms) : listed.when);
 }
 
 /** The phases in a row at the bottom of the panel. */

@@ -101,6 +101,9 @@ function BestRemedy({ run, remedies, send }: RunProps): VNode | null {
   const [best, ...others] = remedies.filter(({ isFact }) => !isFact);
   const hasAdvice = recovery !== null && (recovery?.plan !== null || recovery.repairs !== '');
   if (!best && !wasSearching.current && (!staysDown(run) || hasAdvice)) return null;
+  // A green run needs no change. One that meets its RTO was only searched because the user has asked.
+  const isAnswerNeeded = !isGreen(run) || run.result?.meetsTarget === true;
+  if (!best && isDone && !isAnswerNeeded) return null;
   const alternative = others.some(({ state }) => state === 'checked') && (
     <LinkButton onClick={goToHarmlessRemedy}>Go to a Better Change</LinkButton>
   );
@@ -131,7 +134,7 @@ export function ResultSummary({ run, remedies, send }: RunProps): VNode {
   const { downtime, links = [] } = run.result ?? {};
   const root = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    // A step that is chosen in the events or the time line leaves these on the screen.
+    // A step that is chosen in the events leaves these on the screen.
     if (!document.activeElement?.closest('.below-diagram')) root.current?.closest('.scroller')?.scrollTo({ top: 0 });
   }, [run.currentStep.run]);
   return (

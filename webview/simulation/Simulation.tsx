@@ -139,7 +139,12 @@ export function Simulation({ run, layout, send, column, selected }: SimulationPr
         {...column}
         summary={isResult && <ResultSummary run={run} remedies={remedies} send={send} />}
         details={!hasDetailsBeside && column.details}
-        stepper={position && !isWide && <Stepper {...position} width={diagramWidth} />}
+        foot={
+          <>
+            {timeline}
+            {position && !isWide && <Stepper {...position} width={diagramWidth} />}
+          </>
+        }
       >
         {branch && <Comparison branch={branch} time_ms={currentStep.time_ms} />}
         {position && !isWide && (
@@ -147,11 +152,9 @@ export function Simulation({ run, layout, send, column, selected }: SimulationPr
             {explanation}
             {events}
             {recovery}
-            {timeline}
             {footer}
           </>
         )}
-        {isWide && timeline}
       </DiagramColumn>
       {position && isWide && (
         <aside aria-label="Phases">

@@ -83,13 +83,19 @@ export function Timeline({ view, step, time_ms, goTo, selected, isResult, onlyAf
     goTo(view.times.findLastIndex((time) => time <= clicked_ms) + 1);
   };
   return (
-    <section class={isResult ? 'timeline outages' : 'timeline'} aria-label={isResult ? 'Outages' : 'Time line'}>
-      <h2>
-        {isResult && 'Outages'}
-        <span class="unseen">{!isResult && 'Time line'}</span>
-      </h2>
-      <div class="scale" ref={scale} aria-hidden="true">
-        {width > 0 && <Scale axis={axis} now={now} />}
+    <section
+      class={isResult ? 'timeline outages' : 'timeline'}
+      aria-label={isResult ? 'Outages' : 'Time line'}
+      tabIndex={0}
+    >
+      <div class="timeline-head">
+        <h2>
+          {isResult && 'Outages'}
+          <span class="unseen">{!isResult && 'Time line'}</span>
+        </h2>
+        <div class="scale" ref={scale} aria-hidden="true">
+          {width > 0 && <Scale axis={axis} now={now} />}
+        </div>
       </div>
       <ul>
         {rows.flatMap(withMembers).map((row, index) => {
