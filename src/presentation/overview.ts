@@ -15,6 +15,7 @@ import type { MachineOutages } from '../protocol/machine-table';
 import type { EarlyFaults, SingleFaultsView } from '../protocol/overview';
 import type { ListedQuestion } from '../protocol/questions';
 import type { VerdictRow } from '../protocol/side-bar';
+import type { ChoiceOutcome } from '../protocol/simulation';
 import { unique } from '../util/arrays';
 import { mapProgress } from '../util/slices';
 import { machineOutageCells } from './machine-table/outages';
@@ -28,17 +29,26 @@ import {
   applicationFaultRows,
   assumptionsOfFailures,
   kindsWithTooMany,
+  notesOnStart,
+  outcomesByAction,
   singleFaultRows,
   verdictOnFailures,
 } from './tolerance/single-faults';
 import { verdictView } from './tolerance/verdict';
+
+/** What other features show of the single faults, if they have been simulated. */
+export interface KnownOutcomes {
+  readonly losses: Losses;
+  /** By the action that causes the fault. */
+  readonly ofAction: ReadonlyMap<string, ChoiceOutcome>;
+}
 
 /** The Overview and the side bar use the same runs, so they cannot disagree. */
 export interface SingleFaultsAnswers {
   readonly overview: SingleFaultsView;
   readonly sideBar: readonly VerdictRow[];
   readonly machines: MachineOutages['cells'];
-  readonly losses: Losses;
+  readonly outcomes: KnownOutcomes;
 }
 
 /** Up to this many services all rows are there at once, and a growing list would only flicker. */
@@ -51,7 +61,7 @@ const growth = 1.1;
 export interface EarlyAnswers {
   readonly overview?: EarlyFaults;
   readonly sideBar?: readonly VerdictRow[];
-  readonly losses?: Losses;
+  readonly outcomes?: KnownOutcomes;
 }
 
 type Steps<T> = Generator<EarlyAnswers | undefined, T, undefined>;
@@ -104,7 +114,7 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
     ({ untested }) => untested === 0,
   );
   const rows = singleFaultRows(cluster, found);
-  const losses = lossesOfDesign(cluster, found);
+  const outcomes = { losses: lossesOfDesign(cluster, found), ofAction: outcomesByAction(cluster, found) };
   const applications = [...applicationFaultRows(cluster, found)].map(([name, own]) => ({
     id: ids.application(name),
     rows: own,
@@ -114,6 +124,7 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
     rows,
     applications,
     notes: [
+      ...notesOnStart(found),
       ...questions.slice(0, maxQuestionNotes).map((view) => `Open question: ${view.question}`),
       ...(questions.length > 0 ? ['To answer a question, expand its verdict in the side bar and select it.'] : []),
       ...kindsWithTooMany(found.skipped).map(({ text }) => text),
@@ -123,7 +134,7 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
   yield {
     overview: overviewWith(facts),
     sideBar: withAssumptionRows(verdictsWith([], []), assumed).map(checkingVerdict),
-    losses,
+    outcomes,
   };
   const ofTargets = yield* mapProgress(targetQuestions(simulator, targets, errors), () => undefined);
   const ofFailures = yield* mapProgress(failureQuestions(cluster, found), () => undefined);
@@ -131,6 +142,6 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
     overview: overviewWith([...questionViews(cluster, [...ofTargets, ...ofFailures]), ...facts]),
     sideBar: withAssumptionRows(verdictsWith(ofTargets, ofFailures), assumed),
     machines: yield* machineOutageCells(simulator, found),
-    losses,
+    outcomes,
   };
 }

@@ -41,7 +41,7 @@ export interface SingleFaultRow {
   readonly text: string;
   /** Whether steps of an administrator bring back services that stay down. */
   readonly needsAdministrator: boolean;
-  /** The mark of its run. Of several faults, the worst. */
+  /** The mark of its run, apart from what was down before it. Of several faults, the worst. */
   readonly mark: 'green' | 'amber' | 'red';
   /** A longer explanation, for the tooltip; often empty. */
   readonly detail: string;

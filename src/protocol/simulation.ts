@@ -17,6 +17,15 @@ interface FaultsParams {
   /** Name of a group. The elements that it depends on come first. */
   readonly group?: string;
 }
+
+/** What *If it fails* says about a failure. */
+export interface ChoiceOutcome {
+  readonly text: string;
+  readonly mark: 'green' | 'amber' | 'red';
+  /** 0 for the gravest failure of the design. */
+  readonly rank: number;
+}
+
 export interface FaultChoice {
   /** For example `fail node HostA`. */
   readonly action: string;
@@ -24,6 +33,8 @@ export interface FaultChoice {
   readonly description: string;
   /** Whether the requested group depends on this element. */
   readonly near?: true;
+  /** Only at the start of a run, and only if the single faults have been simulated already. */
+  readonly outcome?: ChoiceOutcome;
   readonly group:
     | 'node'
     | 'witness'

@@ -30,7 +30,7 @@ describe('the views of the debugger', () => {
   it('stop a run where a group fails, once that breakpoint is enabled', async () => {
     const { page } = window();
     await openFile(page, 'two-nodes-2008.hacluster');
-    await simulate(page, 'LUN2');
+    await simulate(page, 'LUN2 fails');
     const filter = page.locator('.debug-breakpoints .monaco-list-row', { hasText: 'Role failed' });
     await filter.locator('.monaco-custom-toggle').click();
     await filter.locator('.monaco-custom-toggle[aria-checked="true"]').waitFor();
@@ -45,7 +45,7 @@ describe('the views of the debugger', () => {
 
   it('step out of the changes of a group', async () => {
     const { page } = window();
-    await simulate(page, 'HostA');
+    await simulate(page, 'HostA fails');
     await stepTo(page, 'stepOut');
     await topFrame(page, 'online on HostB');
   });
@@ -79,7 +79,7 @@ describe('the views of the debugger', () => {
     const { page } = window();
     await runCommand(page, 'View: Show Explorer');
     await openFile(page, 'large.hacluster');
-    await simulate(page, 'HV-01');
+    await simulate(page, 'HV-01 fails');
     await currentPosition(page);
     await variable(page, /^Cluster/).click();
     await variable(page, /^Roles/).click();

@@ -21,7 +21,7 @@ describe('the result of a run', () => {
     designFile(folder, name).change('node "RESERVE" { memory = 64GB', 'node "RESERVE" { memory = 32GB');
     await openFile(page, name);
     await runCommand(page, 'HA Cluster: Simulate Failover');
-    await pick(page, 'WARD-1');
+    await pick(page, 'WARD-1 fails');
     await page.keyboard.press('Enter');
     frame = await drawn(page, 'overview');
     await goToPhase(frame, 'Stays down');

@@ -33,4 +33,19 @@ describe('the list of failures', () => {
   ])('has %s before the first nodes', (_, choices, first) => {
     expect(faultSections(choices).usual).toEqual([...first, ...nodes.slice(0, 4)]);
   });
+
+  it.each([
+    ['E', 'EABC'],
+    ['DEABC', 'DEABC'],
+  ])('begins with the nodes %s, which are not survived', (fatal, expected) => {
+    const withOutcomes = nodes.map((node, index): FaultChoice => {
+      const rank = fatal.indexOf(node.action.slice(-1));
+      return {
+        ...node,
+        outcome: rank < 0 ? { text: '', mark: 'green', rank: 10 + index } : { text: '', mark: 'red', rank },
+      };
+    });
+    const { usual } = faultSections([choice('network', 'fail network N'), ...withOutcomes]);
+    expect(usual.map(({ action }) => action.slice(-1)).join('')).toBe(`${expected}N`);
+  });
 });

@@ -112,16 +112,18 @@ group W { owner = B  virtual_machine W { memory = 8GB  vhd "C:\\ClusterStorage\\
   });
 
   it.each([
-    ['HV-02', /^No further outage; Big stays down$/],
-    ['HV-01', /^P is back after [^;]+; Big stays down$/],
-    ['SAN', /^P stays down; Big stays down too$/],
-  ])('has no green row while a role is down without a failure: %s', (label, text) => {
+    ['HV-02', /^No further outage$/, 'green'],
+    ['HV-01', /^P is back after [^;]+$/, 'green'],
+    ['SAN', /^P stays down$/, 'red'],
+  ])('says once that a role is down without a failure, and not in the row of %s', (label, text, mark) => {
     const machines = Object.entries({ P: '2GB', Big: '40GB' }).map(([name, memory]) =>
       machineGroup({ name, group: 'owner = HV-01', memory }),
     );
     const design = designOf([headOf({ nodes: 2, version: '2022' }), ...machines].join('\n'));
-    const { rows } = runToEnd(simulateSingleFaults(design)).overview;
-    expect(rows.find((row) => row.faults[0]?.name === label)?.text).toMatch(text);
-    expect(rows.filter(({ outcome }) => outcome !== 'staysDown')).toEqual([]);
+    const { rows, notes } = runToEnd(simulateSingleFaults(design)).overview;
+    const row = rows.find(({ faults }) => faults[0]?.name === label);
+    expect(row?.text).toMatch(text);
+    expect(row?.mark).toBe(mark);
+    expect(notes).toContain('Big is down before any failure. Each row shows what its failure adds.');
   });
 });

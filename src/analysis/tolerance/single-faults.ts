@@ -173,7 +173,7 @@ export function* listSingleFaults(
       stillDown: allDown(simulated).filter((service) => !runsAtRest(service)),
       outdatedOn: looksHarmless ? holdersOfOutdated(simulator, simulated) : [],
       continuingSite: fault.kind === 'link' ? siteThatContinues(simulator, simulated, fault) : undefined,
-      concerns: findsConcerns ? concernsOfOutcomes(cluster, outcomes) : [],
+      concerns: findsConcerns ? concernsOfOutcomes(simulator, outcomes) : [],
       exceededRtos: findsConcerns ? outcomes.flatMap(({ run }) => exceededRtos(run, cluster)) : [],
     };
     results.push(result);

@@ -16,7 +16,7 @@ import { questionViews } from '../../presentation/questions/view';
 import { calculateAndOfferRemedies, offerRemedies } from '../../presentation/remedies/offers';
 import { factQuestions } from '../../presentation/targets/offers';
 import { leadingVerdict, statusWith } from '../../presentation/targets/verdict';
-import { assumptionsOfFailures, singleFaultRows } from '../../presentation/tolerance/single-faults';
+import { assumptionsOfFailures, notesOnStart, singleFaultRows } from '../../presentation/tolerance/single-faults';
 import { paragraph } from '../../util/text';
 import { printedOutcome, type CommandOutcome, type OnProgress, type OverviewCall } from '../call';
 import { readSource, readToRun } from '../io/read';
@@ -64,7 +64,7 @@ export function overviewCommand(call: OverviewCall, stdin: Uint8Array, onProgres
     ...notes,
     ...questionLines(questions),
     ...(isRed ? remedies.text() : []),
-    ...(rows.length > 0 ? ['', 'If it fails [the action to simulate]:', ...rows] : []),
+    ...(rows.length > 0 ? ['', 'If it fails [the action to simulate]:', ...rows, ...notesOnStart(failures)] : []),
     ...assumptionLines(assumptionsOfFailures(cluster, failures)),
   ];
   return printedOutcome(lines, !isRed);

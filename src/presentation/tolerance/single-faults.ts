@@ -1,4 +1,5 @@
 /** Single faults in a few words: the verdict on the design, and a row for each fault or for those that end alike. */
+import { faultAction } from '../../analysis/failures/faults';
 import { blamedReason } from '../../analysis/failures/losses';
 import {
   isAnyApplicationDown,
@@ -30,8 +31,10 @@ import {
   type SingleFaults,
 } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
+import { quorumSetup } from '../../model/quorum';
 import type { Assumption } from '../../protocol/assumptions';
 import type { SingleFaultRow } from '../../protocol/overview';
+import type { ChoiceOutcome } from '../../protocol/simulation';
 import { distinct, groupBy, present } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { designAssumptions, redundantData, skippedKinds, untestedFailures, describeWhyUntested } from '../assumptions';
@@ -86,10 +89,12 @@ export function levelOf(outcome: Outcome): SingleFaultRow['outcome'] {
     : 'keepsRunning';
 }
 
-/** Returns `SQL stays down`, of the services that are down even without the fault; empty if there are none. */
-export function describeStillDown(result: SingleFault): string {
-  if (result.stillDown.length === 0) return '';
-  return `${describeServices('down', result.stillDown, 2)}${levelOf(result) === 'staysDown' ? ' too' : ''}`;
+/** Returns the note on the services that are down at the start of every run, if there are any. No row names them. */
+export function notesOnStart({ atRest }: SingleFaults): readonly string[] {
+  const services = [...allDown(atRest), ...atRest.interrupted.map(({ service }) => service)];
+  if (services.length === 0) return [];
+  const verb = services.length === 1 ? 'is' : 'are';
+  return [`${formatServiceNames(services)} ${verb} down before any failure. Each row shows what its failure adds.`];
 }
 
 /** Returns `; the replica on DR falls behind`; empty if none does. */
@@ -124,9 +129,8 @@ function describeConcernOfFault(result: SingleFault): string {
 
 /** An outcome that needs the placement after load balancing says so, because the diagram shows the placement as written. */
 export function describeResult(result: SingleFault, total: number): string {
-  const stillDown = describeStillDown(result);
   const condition = result.continuingSite === undefined ? '' : ` (if ${result.continuingSite} keeps quorum)`;
-  return `${describePlacement(result)}${outcomeRow(result, total)}${describeShortage(result)}${describeConcernOfFault(result)}${describeOutdated(result)}${stillDown && `; ${stillDown}`}${condition}`;
+  return `${describePlacement(result)}${outcomeRow(result, total)}${describeShortage(result)}${describeConcernOfFault(result)}${describeOutdated(result)}${condition}`;
 }
 
 /** Decides between faults that are equally bad for the services. */
@@ -143,6 +147,10 @@ function detailOf({ untested, notTested, isAfterSettling, lostAsWritten, exceede
   );
 }
 
+function markOfFault(result: SingleFault): SingleFaultRow['mark'] {
+  return markOf(levelOf(result) === 'staysDown', result.concerns);
+}
+
 function rowOf(cluster: Cluster, alike: readonly [SingleFault, ...SingleFault[]], total: number): SingleFaultRow {
   const worst =
     worstOutcome(alike.toSorted((left, right) => longestOfApplications(right) - longestOfApplications(left))) ??
@@ -154,17 +162,16 @@ function rowOf(cluster: Cluster, alike: readonly [SingleFault, ...SingleFault[]]
   const own = new Set(allDown(worst));
   const others = distinct(alike.flatMap((one) => allDown(one))).filter((service) => !own.has(service));
   const rest = others.length > 0 ? `; others affect ${formatServiceNames(others, 2)}` : '';
-  const outcome = alike.some(({ stillDown }) => stillDown.length > 0) ? 'staysDown' : levelOf(worst);
   return {
     label:
       alike.length > 1
         ? `Any of ${formatCount(alike.length, fault.kind, pluralOfKind(fault.kind))}`
         : faultLabel(cluster, fault),
     faults: alike.map(({ fault: { kind, name } }) => ({ kind, name })),
-    outcome,
+    outcome: levelOf(worst),
     text: isSame ? text : `${text} (worst: ${fault.name})${rest}`,
     needsAdministrator: worst.recovery !== undefined,
-    mark: markOf(outcome === 'staysDown', worst.concerns),
+    mark: markOfFault(worst),
     detail: detailOf(worst),
     action: actions.map((one) => formatAction(isAsWritten ? { ...one, time_ms: 0 } : one)).join(),
   };
@@ -183,6 +190,30 @@ function rankOf(outcome: Outcome): number {
   return outcome.untested ? 1 : 2;
 }
 
+function gravestFirst(left: SingleFault, right: SingleFault): number {
+  return (
+    rankOf(left) - rankOf(right) ||
+    worstFirst(left, right) ||
+    longestOfApplications(right) - longestOfApplications(left) ||
+    right.interrupted.length - left.interrupted.length
+  );
+}
+
+/** Returns the outcome of each single fault, by the action that causes it. */
+export function outcomesByAction(cluster: Cluster, { results }: SingleFaults): ReadonlyMap<string, ChoiceOutcome> {
+  const total = servicesOf(cluster).length;
+  const witnessDisk = quorumSetup(cluster).disk;
+  const outcomes = new Map<string, ChoiceOutcome>();
+  for (const [rank, result] of results.toSorted(gravestFirst).entries()) {
+    const { fault } = result;
+    const outcome = { text: describeResult(result, total), mark: markOfFault(result), rank };
+    outcomes.set(faultAction(fault, 0).text, outcome);
+    const isWitness = fault.kind === 'disk' && fault.key === witnessDisk;
+    if (isWitness) outcomes.set(faultAction({ ...fault, kind: 'witness' }, 0).text, outcome);
+  }
+  return outcomes;
+}
+
 /** Returns the rows of *If it fails*, the worst first. A part of a single point of failure that ends alike shares its row. */
 export function singleFaultRows(
   cluster: Cluster,
@@ -190,13 +221,7 @@ export function singleFaultRows(
 ): readonly SingleFaultRow[] {
   const total = servicesOf(cluster).length;
   const parts = partsOfPoints(cluster, results);
-  const sorted = results.toSorted(
-    (one, other) =>
-      rankOf(one) - rankOf(other) ||
-      worstFirst(one, other) ||
-      longestOfApplications(other) - longestOfApplications(one) ||
-      other.interrupted.length - one.interrupted.length,
-  );
+  const sorted = results.toSorted(gravestFirst);
   const alike = groupBy(sorted, (one) =>
     [
       one.fault.kind,

@@ -1,8 +1,7 @@
 /** Answers the panel's requests for the lists below a diagram. */
 
-import type { Losses } from '../../diagram/views/losses';
 import type { Design } from '../../model/design';
-import type { SingleFaultsAnswers, EarlyAnswers } from '../../presentation/overview';
+import type { SingleFaultsAnswers, EarlyAnswers, KnownOutcomes } from '../../presentation/overview';
 import {
   findingsRequest,
   partialFaultsNotification,
@@ -41,11 +40,11 @@ export type SingleFaultsOf = (
   listeners?: EarlyListeners,
 ) => Promise<SingleFaultsAnswers | undefined>;
 
-const knownLosses = new WeakMap<Design, Losses>();
+const knownOutcomes = new WeakMap<Design, KnownOutcomes>();
 
-/** Returns the outcomes of single faults for a diagram, if they have been simulated. It starts no simulation. */
-export function lossesOf({ original }: Analysis): Losses | undefined {
-  return knownLosses.get(original);
+/** Returns the outcomes of single faults, if they have been simulated. It starts no simulation. */
+export function knownOutcomesOf({ original }: Analysis): KnownOutcomes | undefined {
+  return knownOutcomes.get(original);
 }
 
 /** Single faults are simulated for one design at a time. A change of its meaning cancels the job; its answer is null then. */
@@ -62,7 +61,7 @@ export function serveOverview({ requests, workspace, createRunner, onShutdown }:
     const onProgress: ProgressListener<'singleFaults'> = (steps) => {
       const newest = steps.reduce<EarlyAnswers>((earlier, step) => ({ ...earlier, ...step }), {});
       partial.answers = { ...partial.answers, ...newest };
-      if (newest.losses) knownLosses.set(design, newest.losses);
+      if (newest.outcomes) knownOutcomes.set(design, newest.outcomes);
       report(newest, partial.listeners);
     };
     const faults = createRunner().runOnce('singleFaults', { design }, { signal: controller.signal, onProgress });
@@ -78,7 +77,7 @@ export function serveOverview({ requests, workspace, createRunner, onShutdown }:
     const faults = await own.faults;
     own.isDone = true;
     if (faults === 'canceled') return undefined;
-    knownLosses.set(original, faults.losses);
+    knownOutcomes.set(original, faults.outcomes);
     return faults;
   };
   workspace.onDidChange(({ cause }) => {

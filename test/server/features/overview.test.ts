@@ -9,6 +9,7 @@ import {
   findingsRequest,
   type SingleFaultRow,
 } from '../../../src/protocol/overview';
+import { faultsRequest } from '../../../src/protocol/simulation';
 import { exampleText } from '../../diagram/examples';
 import { startClient, type TestClient } from '../client';
 import { twoNodes, lineOf } from '../two-nodes-2008';
@@ -31,6 +32,20 @@ describe('the single faults of a design', () => {
     expect(answer?.faults.rows.map(({ action, outcome }) => `${action}: ${outcome}`)).toEqual(
       expect.arrayContaining(['0s fail node HostA: interrupted', '0s fail storage SAN1: staysDown']),
     );
+  });
+
+  it('are in the list of failures once they are known, but only for their own version of the design', async () => {
+    const marks = async () =>
+      (await client.request(faultsRequest, { uri })).flatMap(({ action, outcome }) =>
+        outcome ? `${action}: ${outcome.mark}` : [],
+      );
+    expect(await marks()).toEqual([]);
+    await client.request(singleFaultsRequest, { uri });
+    expect(await marks()).toEqual(
+      expect.arrayContaining(['fail node HostA: green', 'fail witness: green', 'fail storage SAN1: red']),
+    );
+    client.change(uri, 2, [{ text: twoNodes.replace(/(node "HostB" \{ memory = )\w+/, '$17GB') }]);
+    expect(await marks()).toEqual([]);
   });
 
   it('follow an edit', async () => {

@@ -26,18 +26,39 @@ const kinds: Readonly<Record<FaultChoice['group'], readonly [section: string, us
 /** Of the repairs, and of the steps of an administrator. */
 const maxRemedies = 3;
 
+/** So many of the gravest failures are usual whatever their kind, if they are not survived. */
+const maxFatal = 8;
+
+/** What the role needs stays in front. Choices without an outcome come last, and keep their order. */
+function gravestFirst(left: FaultChoice, right: FaultChoice): number {
+  const rankOf = ({ outcome }: FaultChoice): number => outcome?.rank ?? Number.MAX_SAFE_INTEGER;
+  return Number(right.near ?? false) - Number(left.near ?? false) || rankOf(left) - rankOf(right);
+}
+
+export function isFatalChoice({ outcome }: FaultChoice): boolean {
+  return outcome?.mark === 'red';
+}
+
 interface FaultSections {
   readonly usual: readonly FaultChoice[];
   readonly sections: ReadonlyMap<string, readonly FaultChoice[]>;
 }
 
-/** `choices` are in the order of the server, the most likely first. `role` is the role that the list is about. */
-export function faultSections(choices: readonly FaultChoice[], role?: string): FaultSections {
+/** `given` is in the order of the server, the most likely first. `role` is the role that the list is about. */
+export function faultSections(given: readonly FaultChoice[], role?: string): FaultSections {
+  const choices = given.toSorted(gravestFirst);
   const byKind = groupBy(choices, ({ group }) => group);
   // The server puts these steps first when something needs them.
   const steps = choices.slice(0, maxRemedies).filter(({ group }) => group === 'administrator');
   const repairs = choices.filter(({ action }) => action.startsWith('repair ')).slice(0, maxRemedies);
-  const usual = new Set([...steps, ...repairs, ...[...byKind].flatMap(([kind, all]) => all.slice(0, kinds[kind][1]))]);
+  const firstOfKinds = [...byKind].flatMap(([kind, all]) => all.slice(0, kinds[kind][1]));
+  const fatal = choices.filter(isFatalChoice).slice(0, maxFatal);
+  const failures = [...firstOfKinds, ...fatal];
+  const usual = new Set([
+    ...steps,
+    ...repairs,
+    ...(failures.some(({ outcome }) => outcome) ? failures.toSorted(gravestFirst) : failures),
+  ]);
   const sections = groupBy(
     choices.filter((choice) => !usual.has(choice)),
     ({ near, group }) => (near && role !== undefined ? `Dependencies of ${role}` : kinds[group][0]),

@@ -6,6 +6,7 @@ import {
   movesRequest,
   moveTargetsRequest,
   faultsRequest,
+  type ChoiceOutcome,
   type FaultChoice,
   type MovableGroup,
   type MoveTarget,
@@ -14,7 +15,7 @@ import { formatSome } from '../../../util/text';
 import type { DesignServer } from '../../shared/client';
 import { requestFromSession } from '../../shared/debugging';
 import { UserError } from '../../shared/errors';
-import { faultSections } from './fault-sections';
+import { faultSections, isFatalChoice } from './fault-sections';
 
 interface ChoiceItem extends vscode.QuickPickItem {
   readonly choice?: FaultChoice;
@@ -37,17 +38,35 @@ function heading(label: string): ChoiceItem {
   return { label, kind: vscode.QuickPickItemKind.Separator };
 }
 
+const markIcons: Readonly<Record<ChoiceOutcome['mark'], string>> = {
+  green: '$(pass)',
+  amber: '$(warning)',
+  red: '$(error)',
+};
+
+function describeChoice({ outcome, description }: FaultChoice): string {
+  if (!outcome) return description;
+  const marked = `${markIcons[outcome.mark]} ${outcome.text}`;
+  return description === '' ? marked : `${marked} · ${description}`;
+}
+
+function describeSection(folded: readonly FaultChoice[]): string {
+  const more = `${folded.length} more`;
+  const fatal = folded.filter(isFatalChoice).length;
+  return fatal > 0 ? `${more} · ${markIcons.red} ${fatal} not survived` : more;
+}
+
 /** Returns the usual choices, and a row for each section of the others. */
 function itemsOf(choices: readonly FaultChoice[], { group }: PickContext): ChoiceItem[] {
   const { usual, sections } = faultSections(choices, group);
   const itemOf = (choice: FaultChoice): ChoiceItem => ({
     label: choice.label,
-    description: choice.description,
+    description: describeChoice(choice),
     choice,
   });
   const folds = [...sections].map(([name, some]) => ({
     label: `$(chevron-right) ${name}`,
-    description: `${some.length} more`,
+    description: describeSection(some),
     folded: [heading(name), ...some.map(itemOf), heading('')],
   }));
   return [heading('Usual'), ...usual.map(itemOf), heading(''), ...folds];
@@ -76,12 +95,16 @@ async function askAction(title: string, start: string): Promise<string | undefin
   return action?.trim();
 }
 
-/** The first row that a text typed into a list leaves visible. VS Code highlights none in a list with check boxes. */
+/** The first row that a text typed into a list leaves visible, if possible by its label. VS Code highlights none in a list with check boxes. */
 function firstMatch<T extends vscode.QuickPickItem>(items: readonly T[], typed: string): T | undefined {
   const words = typed.trim().toLowerCase();
   const rows = items.filter(({ kind }) => kind !== vscode.QuickPickItemKind.Separator);
-  const has = ({ label, description = '' }: T): boolean => `${label}\n${description}`.toLowerCase().includes(words);
-  return rows.find(has) ?? rows.find(({ alwaysShow }) => alwaysShow);
+  const has = (text = ''): boolean => text.toLowerCase().includes(words);
+  return (
+    rows.find(({ label }) => has(label)) ??
+    rows.find(({ description }) => has(description)) ??
+    rows.find(({ alwaysShow }) => alwaysShow)
+  );
 }
 
 interface Taken {

@@ -6,7 +6,7 @@ import { hasSameMeaning } from '../../../language/meaning';
 import type { Cluster } from '../../../model/cluster';
 import { sourceAtStart, sourceInRun } from '../../../presentation/diagram-source';
 import type { Analysis } from '../../workspace/workspace';
-import { lossesOf } from '../overview';
+import { knownOutcomesOf } from '../overview';
 import type { RunningSimulation } from '../simulation/sessions';
 
 /**
@@ -20,7 +20,12 @@ export function shownSource(
   startOf: (cluster: Cluster, findings: readonly Finding[]) => DiagramSource = sourceAtStart,
 ): DiagramSource {
   const { design, original } = analysis;
-  if (!running) return { ...startOf(original.cluster, findings), cluster: design.cluster, losses: lossesOf(analysis) };
+  if (!running)
+    return {
+      ...startOf(original.cluster, findings),
+      cluster: design.cluster,
+      losses: knownOutcomesOf(analysis)?.losses,
+    };
   const step = running.presentation;
   const source = sourceInRun(step.design.cluster, findings, step.run, step);
   return hasSameMeaning(step.design.documents, design.documents) ? { ...source, cluster: design.cluster } : source;

@@ -18,6 +18,7 @@ import { stackTraceOf } from '../../errors';
 import { inTurn } from '../../jobs/scheduling';
 import type { ServerContext } from '../../requests';
 import type { FileReader } from '../../workspace/files';
+import { knownOutcomesOf } from '../overview';
 import { faultChoices } from './faults';
 import { interventionsIn } from './interventions';
 import { createMoveService } from './moves';
@@ -80,7 +81,11 @@ export function serveSimulation(context: ServerContext, files: FileReader): Simu
     if (!open) return [];
     const analysis = workspace.analyse(open);
     warming.begin(analysis);
-    return faultChoices(analysis.design.cluster, undefined, group);
+    const outcomes = knownOutcomesOf(analysis)?.ofAction;
+    return faultChoices(analysis.design.cluster, undefined, group).map((choice) => {
+      const outcome = outcomes?.get(choice.action);
+      return outcome ? { ...choice, outcome } : choice;
+    });
   });
   requests.handle(sameDesignRequest, 'The files of the design', async ({ uri, others }) => {
     await workspace.ready(uri);
