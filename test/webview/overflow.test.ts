@@ -232,7 +232,7 @@ describe.skipIf(!hasBrowser).each([small, large])('a page with $title (needs scr
     storage: ['.drawing', () => panel(text, { view: 'storage' })],
     network: ['.drawing', () => panel(example('two-switches'), { view: 'network' })],
     run: ['.headline h1', () => panel(text, { view: 'dependencies', faults: [failure] })],
-    result: ['.remedies[aria-busy=false]', () => result(text, failure)],
+    result: ['.result-summary:has(.downtime):not(:has([aria-busy=true]))', () => result(text, failure)],
     recovery: ['.recovery', () => result(example('sql-two-sites'), `0s fail site ${nameOf('London')}`)],
     targets: [
       '.page-remedies',
