@@ -110,7 +110,7 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
   it.each([540, 1100])('always shows the outage of the subject in %d px', async (width) => {
     const page = await open(exampleText('hyper-converged'), { size: [width, 600], faults: ['0s fail node HCI-2'] });
     do {
-      const lane = await page.locator('.timeline li', { hasText: 'ERP database' }).boundingBox();
+      const lane = await page.locator('.timeline li:has-text("ERP database")').boundingBox();
       expect((lane?.y ?? NaN) + (lane?.height ?? NaN)).toBeLessThanOrEqual(600);
     } while (await next(page));
   });
