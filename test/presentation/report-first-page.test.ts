@@ -61,8 +61,8 @@ describe('the first page of the report', () => {
       `${tieredDesign()}application Mail { needs = MAIL }`,
       /\| Mail \| 5 min .* no target/,
     ],
-    ['a restore without tiers', tieredDesign(tiered.noTiers), /\| SAN \|[^]* △ 1\dh \|[^]*can also lose data/],
-    ['the time of manual steps', databaseDesign(), /\| London \|[^]* △ 6\dm [^]*\| Administrator \|/],
+    ['a restore without tiers', tieredDesign(tiered.noTiers), /\| storage SAN \|[^]* △ 1\dh \|[^]*can also lose data/],
+    ['the time of manual steps', databaseDesign(), /\| site London \|[^]* △ 6\dm [^]*\| Administrator \|/],
     [
       'the start of a workload without tiers',
       smallDesign(
