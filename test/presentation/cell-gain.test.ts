@@ -11,11 +11,21 @@ const shortRpo = 'rto = 15m  disaster_rto = 5d  disaster_rpo = 4h';
 const hourly = 'server NAS\nbackup Nightly { destination = NAS  restore_speed = 1Gbps  interval = 1h }';
 
 it.each<readonly [string, TieredOptions, TieredOptions, string | undefined]>([
-  ['more memory', tiered.smallNodes, {}, 'Shop: stays down → 6 min.'],
-  ['more memory for two failures', { ...pairs, memory: '40GB' }, pairs, 'Shop: stays down → 64 min.'],
-  ['a backup', tiered.noCopy, {}, 'Shop: lost → 10 h.'],
-  ['a backup without a speed', tiered.noCopy, tiered.noSpeed, 'Shop: lost → at least 8 h.'],
-  ['more backups', { gold: shortRpo }, { gold: shortRpo, copies: hourly }, 'Shop: lost data 24 h → 60 min.'],
+  ['more memory', tiered.smallNodes, {}, 'Shop: stays down → 6 min if a node fails.'],
+  [
+    'more memory for two failures',
+    { ...pairs, memory: '40GB' },
+    pairs,
+    'Shop: stays down → 64 min if several fail at once.',
+  ],
+  ['a backup', tiered.noCopy, {}, 'Shop: lost → 10 h if a disk fails.'],
+  ['a backup without a speed', tiered.noCopy, tiered.noSpeed, 'Shop: lost → at least 8 h if a disk fails.'],
+  [
+    'more backups',
+    { gold: shortRpo },
+    { gold: shortRpo, copies: hourly },
+    'Shop: lost data 24 h → 60 min if a disk fails.',
+  ],
   [
     'more memory, but no backup',
     { ...tiered.smallNodes, ...tiered.noCopy },
@@ -29,5 +39,7 @@ it.each<readonly [string, TieredOptions, TieredOptions, string | undefined]>([
 });
 
 it('is part of a remedy of the page', () => {
-  expect(remediesOfTargets(tieredDesign(tiered.smallNodes))[0]?.cellGain).toMatch(/^Shop: .* → 6 min\.$/);
+  expect(remediesOfTargets(tieredDesign(tiered.smallNodes))[0]?.cellGain).toMatch(
+    /^Shop: .* → 6 min if a node fails\.$/,
+  );
 });

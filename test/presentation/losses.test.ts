@@ -1,10 +1,15 @@
 import { describe, expect, it } from 'vitest';
+import { simulatorOf } from '../../src/analysis/result/result';
+import { designFailures } from '../../src/analysis/tolerance/single-faults';
 import { detailStyle } from '../../src/diagram/layout/card';
 import { textWidth } from '../../src/diagram/paint/text';
 import { minLossWidth, type Losses } from '../../src/diagram/views/losses';
+import { outcomesByAction } from '../../src/presentation/tolerance/single-faults';
+import { runToEnd } from '../../src/util/slices';
 import { clusterWith } from '../diagram/designs';
 import { sourceWithLosses } from '../diagram/draw';
 import { exampleText } from '../diagram/examples';
+import { clusterOf } from '../support/design';
 
 function lossesIn(text: string): Losses {
   return sourceWithLosses(text).losses ?? { ofElement: new Map(), ofApplication: new Map() };
@@ -72,4 +77,18 @@ describe('the single failures that keep an application down', () => {
   ])('come with what else is known (%#)', { tags: 'slow' }, (text, words) => {
     expect(lossesIn(text).ofApplication.get('application:Shop')?.predicate).toContain(words);
   });
+});
+
+it('the list of failures does not call a failure harmless while a role is down', () => {
+  const overfull = withoutFiles
+    .replaceAll('64GB', '6GB')
+    .replace('memory = 4GB', 'memory = 4GB  vhd "C:/ClusterStorage/Volume1/a.vhdx"');
+  const roles = ['X', 'Y'].map(
+    (name) =>
+      `group ${name} { virtual_machine ${name} { memory = 4GB  vhd "C:/ClusterStorage/Volume1/${name}.vhdx" } }`,
+  );
+  const cluster = clusterOf([overfull, ...roles].join('\n'));
+  const outcomes = [...outcomesByAction(cluster, runToEnd(designFailures(simulatorOf(cluster)))).values()];
+  expect(outcomes.filter(({ text }) => text.includes('No further outage'))).not.toEqual([]);
+  expect(outcomes.filter(({ mark }) => mark === 'green')).toEqual([]);
 });

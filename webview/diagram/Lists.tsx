@@ -66,6 +66,7 @@ export function SingleFaultList({
   const [isOpen, setOpen] = useState(false);
   if (diagram?.view !== 'overview' && !(diagram?.view === 'dependencies' && application)) return null;
   const harmless = rows.filter(isHarmless);
+  const commonText = harmless.every(({ text }) => text === harmless[0]?.text) ? harmless[0]?.text : undefined;
   const isFolded = harmless.length > 1;
   const item = (row: SingleFaultRow): VNode => <FaultItem key={row.action} row={row} send={send} />;
   const hints = {
@@ -92,7 +93,7 @@ export function SingleFaultList({
               </span>
               <span class="with-icon">
                 <Icon name="present" />
-                No outage
+                {commonText ?? 'No outage'}
               </span>
             </button>
           </li>

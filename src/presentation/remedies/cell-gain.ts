@@ -1,4 +1,4 @@
-/** Says what a remedy gains in the grid of failures: `Patient Record: 73 min → 6 min.` Both figures are simulated cells. */
+/** Says what a remedy gains in the grid of failures: `Patient Record: 73 min → 6 min if a node fails.` Both figures are simulated cells. */
 import { type GridCell, gravestOf, longestCellFirst, mostLosingOf } from '../../analysis/grid/cells';
 import {
   explainedCell,
@@ -14,7 +14,7 @@ import type { FigureName } from '../../analysis/targets/misses';
 import type { Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { unique } from '../../util/arrays';
-import { paragraph, withArticle } from '../../util/text';
+import { withArticle } from '../../util/text';
 import { spelledCellText } from '../grid/cells';
 import { serviceKeyOf } from '../grid/view';
 
@@ -56,7 +56,14 @@ function figureToImprove(cell: GridCell): FigureName {
 function describeFigures(old: GridCell, [first, ...others]: readonly GridCell[]): string | undefined {
   const figure = figureToImprove(old);
   const worstOf = figure === 'downtime' ? gravestOf : mostLosingOf;
-  const worst = first && worstOf([first, ...others]);
+  const gravest = first && worstOf([first, ...others]);
+  // The gravest cell has the worst color, but another can have a larger figure.
+  const worst =
+    gravest &&
+    [first, ...others].reduce(
+      (left, right) => (right.figures[figure].ms > left.figures[figure].ms ? right : left),
+      gravest,
+    );
   const before = spelledCellText(old, figure);
   const after = spelledCellText(worst, figure);
   const isShorter = !worst || worst.figures[figure].ms < old.figures[figure].ms;
@@ -79,10 +86,7 @@ export function* describeCellGain(original: Cluster, changed: Cluster): Work<str
     const cells = service && (yield* cellsOfKind(after, column, service));
     const figures = cells && describeFigures(cell, cells);
     if (!service || !figures) continue;
-    const isRedElsewhere = after.columns.some(
-      (own) => own.kind !== column.kind && own.cells.get(service)?.tone === 'red',
-    );
-    return `${paragraph(`${service.name}:`, figures, isRedElsewhere && describeKind(column))}.`;
+    return `${service.name}: ${figures} ${describeKind(column)}.`;
   }
   return undefined;
 }

@@ -4,7 +4,6 @@ import { allDown, lostApplications } from '../../analysis/failures/outcome';
 import type { Fault } from '../../analysis/failures/faults';
 import { servicesOf, type Service } from '../../analysis/failures/services';
 import {
-  describeServices,
   formatApplications,
   formatFailed,
   formatServiceCount,
@@ -17,7 +16,7 @@ import type { ApplicationLosses, Losses, LossText } from '../../diagram/views/lo
 import type { Cluster } from '../../model/cluster';
 import { distinct } from '../../util/arrays';
 import { formatCount, formatNumber, formatSome } from '../../util/text';
-import { describeResult, levelOf } from './single-faults';
+import { describeResultAlone, levelOf } from './single-faults';
 
 type Named = Pick<Service, 'name'>;
 
@@ -82,15 +81,9 @@ function wordingsOf(result: SingleFault, total: number): readonly string[] {
   }
 }
 
-/** Returns `; SQL stays down`, of the services that are down even without the fault; empty if there are none. */
-function describeStillDown(result: SingleFault): string {
-  if (result.stillDown.length === 0) return '';
-  return `; ${describeServices('down', result.stillDown, 2)}${levelOf(result) === 'staysDown' ? ' too' : ''}`;
-}
-
 /** Returns `If it fails: SQL stays down`. `total`: the number of services in the design. */
 export function describeLoss(result: SingleFault, total: number): string {
-  return `If it fails: ${describeResult(result, total)}${describeStillDown(result)}`;
+  return `If it fails: ${describeResultAlone(result, total)}`;
 }
 
 function lossText(result: SingleFault, total: number): LossText {

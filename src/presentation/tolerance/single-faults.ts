@@ -128,9 +128,16 @@ function describeConcernOfFault(result: SingleFault): string {
 }
 
 /** An outcome that needs the placement after load balancing says so, because the diagram shows the placement as written. */
-export function describeResult(result: SingleFault, total: number): string {
+function describeResult(result: SingleFault, total: number): string {
   const condition = result.continuingSite === undefined ? '' : ` (if ${result.continuingSite} keeps quorum)`;
   return `${describePlacement(result)}${outcomeRow(result, total)}${describeShortage(result)}${describeConcernOfFault(result)}${describeOutdated(result)}${condition}`;
+}
+
+/** Outside the list, no note says what is down before the failure, so the outcome does. */
+export function describeResultAlone(result: SingleFault, total: number): string {
+  const own = describeResult(result, total);
+  if (result.stillDown.length === 0) return own;
+  return `${own}; ${describeServices('down', result.stillDown, 2)}${levelOf(result) === 'staysDown' ? ' too' : ''}`;
 }
 
 /** Decides between faults that are equally bad for the services. */
@@ -206,7 +213,9 @@ export function outcomesByAction(cluster: Cluster, { results }: SingleFaults): R
   const outcomes = new Map<string, ChoiceOutcome>();
   for (const [rank, result] of results.toSorted(gravestFirst).entries()) {
     const { fault } = result;
-    const outcome = { text: describeResult(result, total), mark: markOfFault(result), rank };
+    const ownMark = markOfFault(result);
+    const mark = ownMark === 'green' && result.stillDown.length > 0 ? 'amber' : ownMark;
+    const outcome = { text: describeResultAlone(result, total), mark, rank };
     outcomes.set(faultAction(fault, 0).text, outcome);
     const isWitness = fault.kind === 'disk' && fault.key === witnessDisk;
     if (isWitness) outcomes.set(faultAction({ ...fault, kind: 'witness' }, 0).text, outcome);
