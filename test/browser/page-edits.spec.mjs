@@ -27,7 +27,7 @@ describe('a design with an error whose text is closed', () => {
   it('keeps its findings in Problems', async () => {
     const { page, folder } = window();
     await page.setViewportSize({ width: 1440, height: 900 });
-    designFile(folder, name).change('node "RESERVE" { memory = 64GB', 'node "RESERVE" { memory = 64GiB');
+    designFile(folder, name).change('node "RESERVE" { memory = 64GB', 'node "RESERVE" { memory = 64');
     await openFile(page, name);
     await showDiagram(page, 'overview');
     await page.locator('.activitybar').getByRole('tab', { name: 'HA Cluster' }).click();
