@@ -31,7 +31,8 @@ describe('the workbench', () => {
     // That HostB has nothing to do is a remark on the design as it is.
     const texts = await until(
       'the problem and the remark',
-      () => problems(page),
+      // A simulated finding stays if it has arrived before the mistake.
+      async () => (await problems(page)).filter((text) => !text.includes('design/single-point-of-failure')),
       (all) => all.length === 2,
     );
     assert.match(texts[0], /No node is named Host\. Did you mean HostB\?/);
