@@ -8,7 +8,7 @@ import { accessibilityProblems, allThemes } from './accessibility';
 import { hasBrowser, launch, type Browser, type Page } from './harness/browser.mjs';
 import { serve } from './harness/serve.mjs';
 
-const design = designOf(fourMachines.replace('8GB', '8GiB').replace('LAB', '"<img src=x>"'));
+const design = designOf(fourMachines.replace('8GB', '8').replace('LAB', '"<img src=x>"'));
 
 describe.skipIf(!hasBrowser)('the page with the table of virtual machines', () => {
   let browser: Browser;
