@@ -3,7 +3,7 @@ import { textWidth } from '../../src/diagram/paint/text';
 import type { ColumnView, GridView } from '../../src/protocol/grid';
 import { fitColumns, type ShownGroup } from '../../src/protocol/grid-cells';
 
-/** In px. `indent` has room for the arrow and the red mark of a row. */
+/** In px. `indent` has space for the arrow and the red mark of a row. */
 const size = { groupGap: 3, headPadding: 6, indent: 28, leastHead: 44 } as const;
 const columnWidths = { least: 26, ofLongText: 30, ofLargeText: 40, most: 72 } as const;
 /** Long labels wrap at `beforeFolding` if that keeps the columns from folding. */

@@ -18,7 +18,7 @@ function touches({ place: { span }, newText }: Edit, { statement, bareList }: Sp
   return overlaps(span, statement) || (isAfterList && newText.startsWith(','));
 }
 
-/** A list of one item has the span of that item, so only the new text tells which of them is replaced. */
+/** A list of one item has the span of that item, so only the new text shows which of them is replaced. */
 function replacesList({ span, newText }: Replacement, list: Span): boolean {
   return contains(span, list) && (!contains(list, span) || newText.startsWith('['));
 }

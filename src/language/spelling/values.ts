@@ -6,7 +6,7 @@ import { bytesOf, megabitsOf, millisecondsOf, quantityWithSeparator } from '../s
 import type { Span } from '../span';
 import { endOf, isBareName, mayContinueInComment, writeString } from '../tokens';
 import type { ListValue, NumberValue, Value } from '../tree';
-import { fixedValuesOf, spellingKey, standardUnit, truthVocabulary, valueVocabulary } from './vocabulary';
+import { fixedValuesOf, spellingKey, standardUnit, booleanVocabulary, valueVocabulary } from './vocabulary';
 
 /** A value as it is read, and what has to change in its text. */
 export interface StandardValue {
@@ -100,7 +100,7 @@ function readFixedValue(schema: AttributeSchema, source: string, { span }: Value
 /** Checks for a word such as `none` or `yes`, which is rather an answer than a text or a name. */
 export function isAnswer({ kind, text }: Scalar): boolean {
   const isGeneral = /^(?:none|null|default|auto|automatic|all|any)$/i.test(text);
-  return kind !== 'string' && (isGeneral || truthVocabulary().has(text.toLowerCase()));
+  return kind !== 'string' && (isGeneral || booleanVocabulary().has(text.toLowerCase()));
 }
 
 /** Reads a text without quotation marks. */
@@ -137,7 +137,7 @@ function readScalar(schema: AttributeSchema, source: string, value: Value): Scal
     case 'string': {
       const isFreeText = schema.format === undefined || schema.format === 'computer name';
       if (isFreeText) return 'text' in value && !isBeforeWord(source, value) ? readUnquoted(source, value) : undefined;
-      // `address = dhcp` is no address.
+      // `address = dhcp` is not an address.
       return value.kind === 'string' ? readUnquoted(source, value) : undefined;
     }
     case 'path':

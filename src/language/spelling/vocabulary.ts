@@ -196,7 +196,7 @@ export const vocabularyOfValues = memoize((words: readonly string[]) =>
 );
 
 /** The words for true and false that any such attribute takes. */
-export const truthVocabulary = lazy(() => vocabularyOfValues(truthValues));
+export const booleanVocabulary = lazy(() => vocabularyOfValues(truthValues));
 
 /** The keywords of actions and expectations. */
 export const statementVocabulary = lazy(() => {

@@ -3,7 +3,7 @@
 import type { AttributeSchema, Referring } from '../../language/schema/types';
 import { isNameWithDigit } from '../../language/schema/units';
 import { isAnswer } from '../../language/spelling/values';
-import { truthVocabulary } from '../../language/spelling/vocabulary';
+import { booleanVocabulary } from '../../language/spelling/vocabulary';
 import { mayContinueInComment, isBareName, writeName, writeString } from '../../language/tokens';
 import type { Value } from '../../language/tree';
 import { trimmedToLength } from '../../util/arrays';
@@ -140,7 +140,7 @@ function wrongName(context: ReadContext, value: Value, expected: string): undefi
 
 /** Returns what a word such as `yes` or `off` says; undefined for any other word. */
 export function truthOf(word: string): boolean | undefined {
-  const truth = truthVocabulary().get(word.toLowerCase());
+  const truth = booleanVocabulary().get(word.toLowerCase());
   return truth === undefined ? undefined : truth === 'true';
 }
 

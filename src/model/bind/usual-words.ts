@@ -580,7 +580,7 @@ type Words = Pick<Row, 'parents' | 'words' | 'harmless'>;
 /** Facts that cannot change what a real cluster does in any answer, with any value unless `harmless` restricts it. */
 export const unusedFacts: readonly Words[] = [
   {
-    // The maker of the processors decides whether virtual machines can migrate live.
+    // The vendor of the processors decides whether virtual machines can migrate live.
     parents: ['node'],
     words: 'model vendor make manufacturer hardware',
     harmless: /^(?!.*(?:amd|intel|epyc|xeon))/,

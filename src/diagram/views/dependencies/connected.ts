@@ -27,7 +27,7 @@ const maxRings = 5;
 /** A layout takes up to 50 ms. */
 const maxLayouts = 4;
 const maxBoxWidth = 232;
-/** In px. A run leaves little room, so a higher graph gives way to pieces, of which the affected ones come first. */
+/** In px. A run leaves little space, so a higher graph gives way to pieces, of which the affected ones come first. */
 const maxHeightInRun = 420;
 
 /** The kinds that are drawn below the roles. A need of another kind, such as a network, is a tag. */

@@ -44,7 +44,7 @@ export function dot(x: number, y: number): Tree {
   return filledBox(x - dotSize / 2, y - dotSize / 2, dotSize, dotSize, 'muted');
 }
 
-/** Adapters stand side by side if they fit, and else below each other. */
+/** Adapters are side by side if they fit, and else below each other. */
 function cellBlock(ports: readonly [Port, ...Port[]], width: number): LayoutBlock {
   const adapters = ports.flatMap(({ adapter }) => adapter ?? []);
   if (adapters.length === 0) {

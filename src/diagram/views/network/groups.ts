@@ -26,7 +26,7 @@ export interface Arrangement {
   readonly unfolded: readonly Card[];
 }
 
-/** A merged column lists up to this many names that are no range. */
+/** A merged column lists up to this many names that are not a range. */
 const maxListed = 4;
 
 /** Without several sites, racks are the headings. */
