@@ -29,6 +29,22 @@ const goldShares = shares('owner = A  tier = Gold');
 const behindShare = `${shares('owner = A')}\n${machine('V', 'owner = B  tier = Gold', '\\\\Files\\Data')}`;
 const guests = `${third}\n${machine('G1', 'owner = B')}\n${machine('G2', 'owner = D')}
 guest_cluster G { members = [G1, G2]  group SQL { owner = G1  tier = Gold  generic_service Engine } }`;
+const pool = 'storage Pool { kind = storage_spaces_direct }';
+const volume = (name: string): string => `disk ${name} { storage = SAN  shared_volume = true }`;
+const withoutFiles = 'group V { owner = B  tier = Gold  virtual_machine V { memory = 4GB } }';
+const withStorage = (storage: string, role = withoutFiles): string =>
+  design('5s', `${third}\n${role}`).replace(/storage SAN\n.*/, storage);
+const bareShares = 'group Files { owner = B  tier = Gold  file_server Files { scale_out = true } }';
+const database = `group SQL { owner = G1  tier = Gold
+  resource Engine { type = "SQL Server"  path = "C:/ClusterStorage/Data" } }`;
+const inGuests = (role: string): string =>
+  design(
+    '5s',
+    `${['G1', 'G2', 'G3'].map((name) => machine(name, 'owner = B')).join('\n')}
+storage Array { kind = iscsi }
+disk Data { storage = Array  shared_volume = true  clustered = false  volume "C:/ClusterStorage/Data" }
+guest_cluster G { members = [G1, G2, G3]  storage = [Array]  ${role} }`,
+  );
 const slow = (threshold: number): string => `same_subnet_threshold = ${threshold}`;
 const zoned = design('5s', `${third}\n${gold}`).replace('storage SAN', 'storage SAN { nodes = [A, B] }');
 const fourth = 'node E { memory = 64GB }';
@@ -43,6 +59,7 @@ function outagesIn({ outages, unlistedOutages }: Run): string {
 }
 
 describe('the wait for a new owner of a Cluster Shared Volume', () => {
+  // prettier-ignore
   it.each<readonly [string, string, string, string]>([
     ['includes the wait for the witness', design('25s', gold), failA, 'V 0-26'],
     ['is tolerated within the RTO', design('26s', gold), failA, ''],
@@ -53,7 +70,19 @@ describe('the wait for a new owner of a Cluster Shared Volume', () => {
     ['does not follow a clean stop', design('5s', `${third}\n${gold}`), '0s stop node D', ''],
     ['does not follow a drain', design('5s', gold), '0s drain node A; 1m fail node A', ''],
     ['follows the isolation of the owner', design('5s', `${third}\n${gold}`), '0s isolate node A', 'V 0-20'],
-    ['does not hold the owner itself', design('5s', machine('V', 'owner = A  tier = Gold')), '0s isolate node B', ''],
+    ['follows that of any other node', design('5s', machine('V', 'owner = A  tier = Gold')), '0s isolate node B', 'V 0-20'],
+    ['holds a node that is cut off', design('5s', `${third}\n${gold}`), '0s isolate node B; 10s rejoin node B', 'V 0-10'],
+    ['holds what is in a pool without volumes', withStorage(pool), failA, 'V 0-20'],
+    ['holds what is on one of several volumes', withStorage(`storage SAN\n${volume('One')}\n${volume('Two')}`), failA, 'V 0-20'],
+    ['holds what is on one of several storages', withStorage(`${pool}\nstorage SAN\n${volume('One')}`), failA, 'V 0-20'],
+    ['holds a virtual machine in a design without storage', withStorage(''), failA, 'V 0-20'],
+    ['does not hold one on the disk of its role', withStorage('storage SAN\ndisk Lun { storage = SAN }', withoutFiles.replace('Gold', 'Gold  physical_disk Lun')), failA, ''],
+    ['does not hold what can only be on a file share', withStorage('storage Filer { kind = smb }'), failA, ''],
+    ['holds a scale-out file server without volumes', withStorage('storage SAN', bareShares), failA, 'Files 0-20'],
+    ['also without storage', withStorage('', bareShares), failA, 'Files 0-20'],
+    ['holds a role on a volume of its guest cluster', inGuests(database), '0s crash virtual_machine G3', 'G 0-20, G3 0-80.5, SQL 0-20'],
+    ['holds a scale-out file server in guests', inGuests(bareShares.replace('owner = B', 'owner = G1')), '0s crash virtual_machine G3', 'Files 0-20, G 0-20, G3 0-80.5'],
+    ['does not hold other roles in guests', inGuests('group SQL { owner = G1  tier = Gold  generic_service Engine }'), '0s crash virtual_machine G3', 'G3 0-80.5'],
     ['holds a scale-out file server', design('10s', goldShares), failA, 'Files 0-26'],
     ['also if its owner is isolated', design('10s', `${third}\n${goldShares}`), '0s isolate node A', 'Files 0-20'],
     ['holds what is on its shares', design('10s', behindShare), failA, 'V 0-26'],

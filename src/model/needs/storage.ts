@@ -192,10 +192,14 @@ export function lacksFiles(cluster: Cluster, resource: Resource): boolean {
   return !sources.some((one) => namesFiles(cluster, one));
 }
 
-/** Returns the only place where such files can be. A role with a disk of its own has two, and so has a host with its drives. A file server uses no Cluster Shared Volume. */
+/** Checks whether such files can be on any Cluster Shared Volume or share. A file server uses none of these. */
+export function mayUseAnySharedPlace(cluster: Cluster, resource: Resource): boolean {
+  return resource.kind !== 'file_server' && lacksFiles(cluster, resource);
+}
+
+/** Returns the only place where such files can be. A role with a disk of its own has two, and so has a host with its drives. */
 export function onlyPlaceOf(cluster: Cluster, resource: Resource): Disk | Storage | undefined {
-  const only =
-    resource.kind !== 'file_server' && lacksFiles(cluster, resource) ? sharedPlacesOf(cluster).only : undefined;
+  const only = mayUseAnySharedPlace(cluster, resource) ? sharedPlacesOf(cluster).only : undefined;
   return only && cluster.groups.get(resource.group)?.resources.some(isDiskResource) === false ? only : undefined;
 }
 

@@ -11,8 +11,7 @@ import type { Reason } from '../../run/waits';
 import { mayWaitForNodes } from '../questions/replicas';
 import { describeDisk } from '../questions/storage';
 import type { Engine } from '../state/engine';
-import type { NodeRun } from '../state/records';
-import { missingVolumeOwners } from '../storage/volume-owners';
+import { type AwaitedOwner, findMissingOwners } from '../storage/volume-owners';
 import type { DiskPart } from '../structure/structure';
 import { currentHolds, WaitingServices, type WaitingService } from './waiting-services';
 
@@ -80,17 +79,18 @@ function lastOwnerEvent({ recorder: { log }, now }: Engine): number {
   return event && log.timeOf(event) === now ? event : log.length;
 }
 
-function describeVolume({ ungroupedDisks }: Engine, disk: DiskPart, gone: NodeRun | undefined): string {
-  if (!disk.isCsv) return `the volume behind ${describeDisk(disk)}`;
-  const isAssumed = gone && ungroupedDisks.some(({ key, owner }) => key === disk.key && owner !== gone);
-  return isAssumed ? `${describeDisk(disk)}, which ${gone.node.name} may have owned` : describeDisk(disk);
+/** Without `owner`, the disk is a file share whose server waits. */
+function describeVolume(disk: DiskPart, owner: AwaitedOwner | undefined): string {
+  if (!owner) return `the volume behind ${describeDisk(disk)}`;
+  const volume = disk.isCsv && disk.provider?.kind === 'disk' ? describeDisk(disk) : 'a Cluster Shared Volume';
+  return owner.isAssumed ? `${volume}, which ${owner.node.node.name} may have owned` : volume;
 }
 
 /** Begins and ends the waits for new owners of volumes. They suspend nothing, so that an RTO changes no event. */
 function reviewOwnerStalls(host: Engine): void {
-  const missingOwners = missingVolumeOwners(host);
+  const missingOwners = findMissingOwners(host);
   const { ownerStalls, openOwnerStalls, ioStalls } = host.infrastructure;
-  if (missingOwners.size + openOwnerStalls.size === 0) return;
+  if (missingOwners.length + openOwnerStalls.size === 0) return;
   const { all: waiting } = new WaitingServices(host, missingOwners);
   const event = lastOwnerEvent(host);
   for (const [key, stall] of openOwnerStalls) {
@@ -99,9 +99,9 @@ function reviewOwnerStalls(host: Engine): void {
     stall.to_ms = host.now;
     stall.io = { ...stall.io, ended: event };
   }
-  for (const [key, { subject, disk }] of waiting) {
+  for (const [key, { subject, disk, owner }] of waiting) {
     if (!disk || openOwnerStalls.has(key) || ioStalls.has(key)) continue;
-    const volume = describeVolume(host, disk, missingOwners.get(disk.key));
+    const volume = describeVolume(disk, owner);
     const stall = stallFromNow(host, subject, { why: 'detection', names: [volume] }, event);
     openOwnerStalls.set(key, stall);
     ownerStalls.push(stall);

@@ -21,6 +21,7 @@ import {
 import type { Engine, GuestRun, NlbRun } from '../state/engine';
 import type { Task } from '../state/planning';
 import type { GroupRun, MachineRun, NodeRun, ResourceRun } from '../state/records';
+import type { AwaitedOwner, MissingOwners, VolumeWithoutOwner } from '../storage/volume-owners';
 import type { DiskPart } from '../structure/structure';
 
 interface AwaitedDisk {
@@ -28,6 +29,8 @@ interface AwaitedDisk {
   readonly disk: DiskPart | undefined;
   /** Whether I/O to it fails, instead of being held. */
   readonly isLost: boolean;
+  /** Set if the disk only lacks its owner. */
+  readonly owner?: AwaitedOwner;
 }
 
 export interface WaitingService extends AwaitedDisk {
@@ -40,6 +43,10 @@ export function currentHolds(host: Engine): ReadonlySet<string> {
   const storages = [...faults.storageHolds.keys()].filter((key) => isStorageSilent(host, key));
   const paths = [...infrastructure.heldPaths.keys()].filter((key) => !faults.paths.has(key));
   return new Set([...storages, ...paths]);
+}
+
+function waitFor(volume: VolumeWithoutOwner | undefined): AwaitedDisk | undefined {
+  return volume && { ...volume, isLost: false };
 }
 
 /** Is true for every group with an unnoticed loss, or a pause in a live migration. */
@@ -74,7 +81,7 @@ export class WaitingServices {
   /** With `missingOwners`, the services that wait for these owners of volumes are included. */
   constructor(
     readonly host: Engine,
-    readonly missingOwners?: ReadonlyMap<string, NodeRun>,
+    readonly missingOwners: readonly MissingOwners[] = [],
   ) {
     this.#holds = currentHolds(host);
     const sets = [...host.infrastructure.replicatedDisks.values()];
@@ -92,9 +99,9 @@ export class WaitingServices {
     this.#addDisks();
   }
 
-  #add(subject: Subject, { disk, isLost }: AwaitedDisk): void {
+  #add(subject: Subject, awaited: AwaitedDisk): void {
     const key = subjectKey(subject);
-    if (!this.all.get(key)?.isLost) this.all.set(key, { subject, disk, isLost });
+    if (!this.all.get(key)?.isLost) this.all.set(key, { ...awaited, subject });
   }
 
   #addTasks(...tasks: readonly (Task | undefined)[]): void {
@@ -110,9 +117,6 @@ export class WaitingServices {
     if (isShareHost(provider)) return this.#diskOf(provider) !== undefined;
     const { host } = this;
     const disk = host.structure.disks.ofProvider(provider);
-    const missingOwner = this.missingOwners?.get(disk.key);
-    // An owner that is only cut off still answers itself.
-    if (missingOwner && missingOwner !== node) return true;
     const source = host.infrastructure.replicatedDisks.get(disk.key)?.source.key;
     const storage = disk.replica && disk.replica.key === source ? disk.replica : disk.storage;
     if (!storage) return false;
@@ -125,7 +129,12 @@ export class WaitingServices {
 
   #heldDisk(node: NodeRun, disks: readonly DiskPart[]): AwaitedDisk | undefined {
     const disk = disks.find((candidate) => this.#waitsFor(node, candidate));
-    return disk && { disk, isLost: false };
+    if (disk) return { disk, isLost: false };
+    return waitFor(this.#missingIn(this.host)?.findAmongDisks(node, disks));
+  }
+
+  #missingIn(engine: Engine): MissingOwners | undefined {
+    return this.missingOwners.find((missing) => missing.engine === engine);
   }
 
   /** Returns a disk of the resource itself that gives no answer. `node` is the host on which it runs. */
@@ -134,7 +143,8 @@ export class WaitingServices {
     return (
       unnoticedLoss(engine, resource) ??
       this.#heldDisk(node, neededNow(engine, resource, resource.part.allDisks(engine.cluster))) ??
-      (scaleOut && this.#heldDisk(node, scaleOut.volumes))
+      (scaleOut && this.#heldDisk(node, scaleOut.volumes)) ??
+      waitFor(this.#missingIn(engine)?.findForResource(resource))
     );
   }
 
@@ -166,15 +176,17 @@ export class WaitingServices {
   }
 
   /** A scale-out file server also has clients without an owner. They wait if a volume lacks its owner, or answers no node. */
-  #addScaleOutRoles(engine: Engine, hosts: readonly NodeRun[]): void {
-    const isSilent = (volume: DiskPart): boolean =>
-      this.missingOwners?.has(volume.key) === true || hosts.every((node) => this.#waitsFor(node, volume));
-    for (const { part, volumes } of engine.structure.infrastructure.scaleOutRoles) {
-      if (!engine.infrastructure.roleAccess.get(part)?.hasClients) continue;
-      const disk = hosts.length > 0 ? volumes.find(isSilent) : undefined;
-      if (!disk) continue;
-      for (const resource of engine.groups.of(part).resources)
-        this.#addResource(engine, resource, { disk, isLost: false });
+  #addScaleOutRoles(): void {
+    const { host } = this;
+    const running = host.nodeList.filter(isUp);
+    if (running.length === 0) return;
+    for (const { part, volumes } of host.structure.infrastructure.scaleOutRoles) {
+      if (!host.infrastructure.roleAccess.get(part)?.hasClients) continue;
+      const silent = volumes.find((volume) => running.every((node) => this.#waitsFor(node, volume)));
+      const disk = silent
+        ? { disk: silent, isLost: false }
+        : waitFor(this.#missingIn(host)?.findForScaleOut(running, volumes));
+      if (disk) for (const resource of host.groups.of(part).resources) this.#addResource(host, resource, disk);
     }
   }
 
@@ -194,15 +206,15 @@ export class WaitingServices {
     for (const { key } of host.cluster.disks.all) {
       const disk = diskOf(host, key);
       const users = running.filter((node) => hasPathToDisk(host, node, disk));
-      if (disk.subject && users.length > 0 && users.every((node) => this.#waitsFor(node, disk)))
-        this.#add(disk.subject, { disk, isLost: false });
+      const [first, ...others] = users.map((node) => this.#heldDisk(node, [disk]));
+      if (disk.subject && first && !others.includes(undefined)) this.#add(disk.subject, first);
     }
   }
 
-  /** If this is false, so is `#waitsFor` for every node and disk. */
+  /** If this is false, `#heldDisk` finds nothing for any node. */
   #mayHoldIo(): boolean {
     const { lostContacts, structure } = this.host;
-    const causes = this.#holds.size + this.#heldWrites.size + lostContacts.size + (this.missingOwners?.size ?? 0);
+    const causes = this.#holds.size + this.#heldWrites.size + lostContacts.size + this.missingOwners.length;
     return causes > 0 || structure.infrastructure.shareHosts.some(({ host }) => this.#diskOf(host));
   }
 
@@ -210,7 +222,7 @@ export class WaitingServices {
     const { host } = this;
     const groups = this.#mayHoldIo() ? host.groups.values() : host.groups.existing().filter(mayLackDisk);
     for (const group of groups) if (group.owner?.powered) this.#addRole(host, group, group.owner);
-    this.#addScaleOutRoles(host, host.nodeList.filter(isUp));
+    this.#addScaleOutRoles();
     this.#addAvailabilityGroups(host);
     for (const local of host.localMachines) {
       const { run, host: node, active, starting, stopping } = local;
@@ -228,10 +240,6 @@ export class WaitingServices {
       const on = hostOf(host, machine);
       if (on) for (const group of node.groups) this.#addRole(engine, group, on, this.#diskOf(machine.subject));
     }
-    this.#addScaleOutRoles(
-      engine,
-      running.flatMap(({ machine }) => hostOf(host, machine) ?? []),
-    );
     this.#addAvailabilityGroups(engine);
     const providers = [...wholeStoragesOf(host.cluster, guest), ...sharedVhdPlacesOfGuest(host.cluster, guest)];
     const storages = providers.map((provider) => host.structure.disks.ofProvider(provider));

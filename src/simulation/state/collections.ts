@@ -244,6 +244,8 @@ export class WaitingStarts {
 export interface NestedClusters<T> {
   /** All of them, in the order of the file. */
   all(): readonly T[];
+  /** Those that have been needed so far. The others are as they were at the start. */
+  existing(): readonly T[];
   /** Marks it for a review at the end of this task. */
   markAffected(position: number): void;
   markAllAffected(): void;
@@ -257,14 +259,19 @@ export function createNestedClusters<P, T extends object>(
   make: (part: P, position: number) => T,
 ): NestedClusters<T> {
   const made: (T | undefined)[] = parts.map(() => undefined);
+  const existing: T[] = [];
   const affected = new Set<number>();
   const at = (part: P, position: number): T => {
-    const one = made[position] ?? make(part, position);
+    const known = made[position];
+    if (known) return known;
+    const one = make(part, position);
     made[position] = one;
+    existing.push(one);
     return one;
   };
   return {
     all: () => parts.map(at),
+    existing: () => existing,
     markAffected: (position) => {
       affected.add(position);
     },

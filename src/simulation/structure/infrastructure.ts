@@ -86,7 +86,7 @@ export function replicaVolumeKey(disk: string): string {
 }
 
 /** A file server with a disk of its own runs on one node, whatever it declares. */
-function isScaleOut({ group, disks }: GroupPart): boolean {
+export function isScaleOut({ group, disks }: GroupPart): boolean {
   return disks.length === 0 && group.resources.some((one) => one.kind === 'file_server' && one.values.scale_out);
 }
 
