@@ -15,9 +15,9 @@ import {
 } from '../read/record';
 import type { ImportReport } from '../remark';
 import { devicePools } from './devices';
-import { hasCommandFailed, nodeKey, type ClusterRecords } from './records';
+import { nodeKey, type ClusterRecords } from './records';
 import { describeRefusedHop, findRefusedHops } from './second-hop';
-import { networksOfAdapter, speedOfNetwork, usableSwitches } from './switches';
+import { areSwitchesListed, networksOfAdapter, speedOfNetwork, usableSwitches } from './switches';
 
 const megabyte = 1024 ** 2;
 
@@ -212,8 +212,6 @@ export function nodeBlocks(
   const clustered = new Set(volumesOfDisks.map((one) => textProperty(one, 'Path')?.replace(/\\+$/, '').toUpperCase()));
   const warnings = records.all('Warnings');
   const refusedHops = findRefusedHops(records);
-  const areSwitchesKnown =
-    nodes.some((node) => usableSwitches(records, node).length > 0) && !hasCommandFailed(warnings, 'Get-VMSwitch');
   const blocks = nodes.map((node, index): Draft => {
     const label = names[index] ?? '';
     const state = enumProperty(node, 'State', { 0: 'up', 1: 'down', 2: 'paused' });
@@ -224,8 +222,6 @@ export function nodeBlocks(
     );
     const drives = volumes.filter((volume) => /^[A-Z]:$/i.test(volume) && !clustered.has(volume.toUpperCase()));
     const isReached = flagProperty(node, 'Reached') !== false;
-    const switches = usableSwitches(records, node);
-    const lacksSwitches = areSwitchesKnown && isReached && node.has('switches');
     const vendor = entryOf(vendors, textProperty(node, 'ProcessorManufacturer')?.toLowerCase());
     const reserve = reserves.get(plainText(label));
     if (refusedHops.includes(label)) report.collect('missing', label, describeRefusedHop);
@@ -261,7 +257,7 @@ export function nodeBlocks(
         ...domains.placeOf(label),
         networks: own.length === 0 ? undefined : own.length < networks.length ? own : null,
         local_volumes: drives.length === 0 ? undefined : drives.join().toUpperCase() === 'C:' ? null : drives,
-        virtual_switches: switches.length > 0 || lacksSwitches ? switches : undefined,
+        virtual_switches: areSwitchesListed(records, node) ? usableSwitches(records, node) : undefined,
         state: state === 'down' || state === 'paused' ? state : undefined,
       },
     };

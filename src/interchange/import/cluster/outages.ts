@@ -9,7 +9,7 @@ import { machineStateOf } from './machines';
 import { hasResourceFailed, problem, recordName, resourceProblem, stateOf, type Problem } from './problems';
 import { connectedSwitches, nodeKey, type ClusterRecords } from './records';
 import { isOfMachine, operandsOf, parametersOf, resourceTypeKey, restartActionOf } from './resources';
-import { hasLostUplinks, isDisconnectedSwitch } from './switches';
+import { hasLostUplinks, isDisconnectedSwitch, lacksSwitch } from './switches';
 
 /** Tells addresses, names and disks from services. */
 function kindOf(resource: Fields): Resource['kind'] {
@@ -117,11 +117,15 @@ function otherRoleProblems(role: Fields, records: readonly Fields[]): readonly P
   return [...(servesNow || ofRole.some(({ isOutage }) => isOutage) ? ofRole : [pendingRole(role)]), ...ofResources];
 }
 
-function isDisconnected(records: ClusterRecords, machine: Fields): boolean {
+/** Returns why a running virtual machine has lost a network; undefined if it has not. */
+function connectionProblem(records: ClusterRecords, machine: Fields): string | undefined {
   const host = records.nodes.find((node) => nodeKey(recordName(node)) === nodeKey(recordName(machine, 'ComputerName')));
-  if (!host) return false;
+  if (!host) return undefined;
   const switches = connectedSwitches(machine) ?? [];
-  return switches.some((name) => isDisconnectedSwitch(records, host, name) || hasLostUplinks(host, name));
+  if (switches.some((name) => lacksSwitch(records, host, name))) return 'switch_missing';
+  const isDisconnected = (name: string): boolean =>
+    isDisconnectedSwitch(records, host, name) || hasLostUplinks(host, name);
+  return switches.some(isDisconnected) ? 'disconnected' : undefined;
 }
 
 export function hasRole({ resources }: ClusterRecords, machine: Fields): boolean {
@@ -138,9 +142,8 @@ function machineProblems(records: ClusterRecords, machine: Fields): readonly Pro
     return [problem('virtual_machine', name, 'critical', !isUnused)];
   }
   if (state === 'paused') return [problem('virtual_machine', name, state)];
-  if (state === 'running' && isDisconnected(records, machine))
-    return [problem('virtual_machine', name, 'disconnected', true)];
-  return [];
+  const lost = state === 'running' ? connectionProblem(records, machine) : undefined;
+  return lost ? [problem('virtual_machine', name, lost, true)] : [];
 }
 
 export function findServiceProblems(records: ClusterRecords): readonly Problem[] {

@@ -203,6 +203,7 @@ const predicates: Readonly<Record<string, string>> = {
   full: 'is almost full',
   warning: 'is unhealthy',
   disconnected: 'is on a virtual switch without a network',
+  switch_missing: 'uses a virtual switch that its node does not have',
   without_switch: 'is not connected to its designed virtual switch',
   stopped: 'does not run',
   missing: 'is missing',

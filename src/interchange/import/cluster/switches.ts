@@ -5,6 +5,7 @@ import { distinct, sumBy } from '../../../util/arrays';
 import { plainText } from '../draft';
 import {
   enumProperty,
+  flagProperty,
   namesProperty,
   numberProperty,
   recordsProperty,
@@ -33,7 +34,8 @@ function isExternal(node: Fields, name: string): boolean | undefined {
 /** Without the switches of a node, the collector script cannot say which adapters belong to them. */
 function areSwitchesUnread(records: ClusterRecords, node: Fields): boolean {
   const key = nodeKey(textProperty(node, 'Name') ?? '');
-  const warnings = records.all('Warnings').filter((warning) => nodeKey(textProperty(warning, 'Node') ?? '') === key);
+  const mayBeAboutNode = (warning: Fields): boolean => [key, ''].includes(nodeKey(textProperty(warning, 'Node') ?? ''));
+  const warnings = records.all('Warnings').filter(mayBeAboutNode);
   return recordsProperty(node, 'Switches').length === 0 && hasCommandFailed(warnings, 'Get-VMSwitch');
 }
 
@@ -62,6 +64,17 @@ export function usableSwitches(records: ClusterRecords, node: Fields): readonly 
   return recordsProperty(node, 'Switches')
     .flatMap((found) => textProperty(found, 'Name') ?? [])
     .filter((name) => !isDisconnectedSwitch(records, node, name));
+}
+
+/** Checks whether the input has all virtual switches of a node, even if there are none. */
+export function areSwitchesListed(records: ClusterRecords, node: Fields): boolean {
+  if (recordsProperty(node, 'Switches').length > 0) return true;
+  const isRead = node.has('switches') && flagProperty(node, 'Reached') !== false && !areSwitchesUnread(records, node);
+  return isRead && records.nodes.some((other) => recordsProperty(other, 'Switches').length > 0);
+}
+
+export function lacksSwitch(records: ClusterRecords, node: Fields, name: string): boolean {
+  return areSwitchesListed(records, node) && named(recordsProperty(node, 'Switches'), 'Name', name).length === 0;
 }
 
 /** Returns the cluster networks in which an adapter has an address. */
