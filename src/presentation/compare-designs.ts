@@ -259,6 +259,11 @@ const needNames: Readonly<Record<Provider, string>> = {
   ip_address: 'IP address',
 };
 
+function describeOmission(unstated: NonNullable<SafetyComparison['unstated']>): string {
+  if ('attribute' in unstated) return `${unstated.element.name} states no ${unstated.attribute}`;
+  return `${unstated.role.name} has no ${needNames[unstated.kind]} ${unstated.name}`;
+}
+
 function unknownVerdict(detail: string): PageVerdictView {
   return { state: 'pending', title: 'It is not known which design is safer', detail };
 }
@@ -267,12 +272,10 @@ function unknownVerdict(detail: string): PageVerdictView {
 export function designsVerdict(comparison: SafetyComparison, names: SideNames, effects?: EffectsView): PageVerdictView {
   const { safer, weaknesses, assumingDomain, unstated } = comparison;
   const [first] = weaknesses;
-  if (unstated) {
-    const { side, role, kind, name } = unstated;
+  if (unstated)
     return unknownVerdict(
-      `${atStart(names[side])} may only look better because ${role.name} has no ${needNames[kind]} ${name} there.`,
+      `${atStart(names[unstated.side])} may only look better because ${describeOmission(unstated)} there.`,
     );
-  }
   if (!first && assumingDomain)
     return unknownVerdict(
       `${atStart(names[assumingDomain])} declares no domain controllers, so their loss is not tested there.`,

@@ -26,6 +26,7 @@ import { hasTargets, targetsOfDesign } from '../targets/misses';
 import type { TargetsVerdict } from '../targets/targets';
 import { longerInterruptions, type LongerInterruption } from './longer-interruptions';
 import { assessSafety, assessWithAssumedDomain, type KindVerdict, type Safety } from './safety';
+import { type UnstatedFact, unstatedFact } from './unstated-facts';
 import { type UnstatedNeed, unstatedNeed } from './unstated-needs';
 
 export type Side = 'a' | 'b';
@@ -67,8 +68,8 @@ export interface SafetyComparison extends Readonly<Record<Side, Safety>> {
   readonly differsOnlyInPlacement: boolean;
   /** The design that looks better in something only because it declares no domain controllers. */
   readonly assumingDomain: Side | undefined;
-  /** A need that the design `side` leaves out, which may be why it looks better. Neither design is then safer. */
-  readonly unstated?: UnstatedNeed & { readonly side: Side };
+  /** What the design `side` leaves out, which may be why it looks better. Neither design is then safer. */
+  readonly unstated?: (UnstatedNeed | UnstatedFact) & { readonly side: Side };
   /** Only if all kinds of failures are compared. They do not decide which is safer. */
   readonly targets?: Readonly<Record<Side, TargetsVerdict | undefined>>;
 }
@@ -358,14 +359,16 @@ function looksBetter({ weaknesses, interruptions, targets }: SafetyComparison, s
 }
 
 /** A design is not safer because one of its roles states fewer needs. It can still be less safe. */
-function withUnstatedNeed(comparison: SafetyComparison): SafetyComparison {
-  const { a, b, safer } = comparison;
+function withOmission(comparison: SafetyComparison): SafetyComparison {
+  const { a, b, safer, weaknesses } = comparison;
   for (const side of ['a', 'b'] as const) {
     const other = otherSide[side];
     if (safer === other || !looksBetter(comparison, side)) continue;
     const counterparts = new Counterparts(a.cluster, b.cluster);
-    const need = unstatedNeed(comparison[side].cluster, comparison[other].cluster, counterparts);
-    if (need) return { ...comparison, safer: undefined, unstated: { ...need, side } };
+    const designs = [comparison[side].cluster, comparison[other].cluster, counterparts] as const;
+    // Without a fact, a failure is not tested, which is no weakness of the other design. But a time can look shorter.
+    const unstated = unstatedNeed(...designs) ?? (weaknesses.length === 0 ? unstatedFact(...designs) : undefined);
+    if (unstated) return { ...comparison, safer: undefined, unstated: { ...unstated, side } };
   }
   return comparison;
 }
@@ -406,10 +409,10 @@ export function* compareSafety(
     kinds ? [] : yield* furtherWeaknesses(a, b),
   );
   if (kinds) return comparison;
-  if (![a, b].some(hasTargets)) return withUnstatedNeed(comparison);
+  if (![a, b].some(hasTargets)) return withOmission(comparison);
   const targets = {
     a: yield* targetsOfDesign(simulatorOf(a)),
     b: yield* targetsOfDesign(simulatorOf(b)),
   };
-  return withUnstatedNeed({ ...comparison, targets });
+  return withOmission({ ...comparison, targets });
 }

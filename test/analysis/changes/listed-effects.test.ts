@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { findEffects } from '../../../src/analysis/changes/effects';
 import { runToEnd } from '../../../src/util/slices';
 import { designOf } from '../../support/design';
+import { effectsBetween } from '../../support/effects';
 import { edited } from '../../support/infrastructure';
 import { roleWithMachine } from '../../support/targets';
 
@@ -20,9 +21,6 @@ const slowRepair = `${base}${backup}defaults { group { protected_by = [Daily] } 
 const repairedSooner = edited(slowRepair, ['4h', '1h']);
 
 const webWith = (size: string): string => edited(web, ['size = 100GB', size], ['One', 'Two']);
-
-const effectsBetween = (before: string, after: string) =>
-  runToEnd(findEffects(designOf(before), designOf(after), { skipsQuestions: true }));
 
 it.each([
   // together with | before | after | better

@@ -1,11 +1,7 @@
 /** Dependencies, and restarts after a crash. No failure of hardware shows that one of them is gone. */
 import { describe, expect, it } from 'vitest';
-import { findEffects } from '../../../src/analysis/changes/effects';
-import { compareSafety } from '../../../src/analysis/changes/safer';
 import { designsVerdict } from '../../../src/presentation/compare-designs';
-import { runToEnd } from '../../../src/util/slices';
-import { clusterOf, designOf } from '../../support/design';
-import { effectsOf } from '../../support/effects';
+import { beforeAndAfter, compare, effectsBetween, effectsOf } from '../../support/effects';
 
 const cluster = `cluster C { version = "2022"  domain_controllers = []  quorum { witness = "cloud" } }
 network LAN { subnet = "10.0.0.0/24" }
@@ -55,17 +51,7 @@ const designs = { sql, files, service, database, machines, longForm, guests };
 
 type Change = readonly [design: keyof typeof designs, text: string | RegExp, replacement: string];
 
-function textsOf(...[design, text, replacement]: Change): readonly [before: string, after: string] {
-  const before = designs[design];
-  const after = before.replace(text, replacement);
-  expect(after).not.toBe(before);
-  return [before, after];
-}
-
-const effectsBetween = (before: string, after: string) =>
-  runToEnd(findEffects(designOf(before), designOf(after), { skipsQuestions: true }));
-
-const compare = (a: string, b: string) => runToEnd(compareSafety(clusterOf(a), clusterOf(b)));
+const textsOf = (...[design, text, replacement]: Change) => beforeAndAfter(designs[design], text, replacement);
 
 const lacks = (resource: string, ...providers: readonly string[]) => ({
   type: 'dependency',

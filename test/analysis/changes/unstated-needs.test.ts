@@ -1,10 +1,7 @@
-/** A role that states fewer disks, names or addresses is not better for that. */
+/** A role that states fewer disks, names, addresses or times is not better for that. */
 import { expect, it } from 'vitest';
-import { findEffects } from '../../../src/analysis/changes/effects';
-import { compareSafety } from '../../../src/analysis/changes/safer';
 import { designsVerdict } from '../../../src/presentation/compare-designs';
-import { runToEnd } from '../../../src/util/slices';
-import { clusterOf, designOf } from '../../support/design';
+import { beforeAndAfter, compare, effectsBetween } from '../../support/effects';
 
 const cluster = `cluster C { version = "2022"  domain_controllers = []  quorum { witness = "cloud" } }\n`;
 
@@ -49,26 +46,17 @@ type Change = readonly [design: keyof typeof designs, text: string | RegExp, rep
 
 const logOfRole = /physical_disk Log| and Log/g;
 
-function textsOf(...[design, text, replacement]: Change): readonly [before: string, after: string] {
-  const before = designs[design];
-  const after = before.replace(text, replacement);
-  expect(after).not.toBe(before);
-  return [before, after];
-}
+const textsOf = (...[design, text, replacement]: Change) => beforeAndAfter(designs[design], text, replacement);
 
-const effectsBetween = (before: string, after: string) =>
-  runToEnd(findEffects(designOf(before), designOf(after), { skipsQuestions: true }));
-
-const compare = (a: string, b: string) => runToEnd(compareSafety(clusterOf(a), clusterOf(b)));
-
-it.each<readonly [design: keyof typeof designs, removed: RegExp, need: string]>([
-  ['database', /ip_address.*|network_name.*|depends_on = Name/g, 'network name Name'],
-  ['service', /network_name.*/g, 'network name Name'],
-  ['oneAddress', /ip_address.*|depends_on = IpE/g, 'IP address IpE'],
-  ['sql', logOfRole, 'disk Log'],
-  ['twoStorages', logOfRole, 'disk Log'],
-  ['files', logOfRole, 'disk Log'],
-])('%s without %s is neither better nor safer', (design, removed, need) => {
+it.each<readonly [design: keyof typeof designs, removed: RegExp, omission: string]>([
+  ['database', /ip_address.*|network_name.*|depends_on = Name/g, 'Role has no network name Name'],
+  ['service', /network_name.*/g, 'Role has no network name Name'],
+  ['oneAddress', /ip_address.*|depends_on = IpE/g, 'Role has no IP address IpE'],
+  ['sql', logOfRole, 'Role has no disk Log'],
+  ['twoStorages', logOfRole, 'Role has no disk Log'],
+  ['files', logOfRole, 'Role has no disk Log'],
+  ['database', /reconnect_time = 20m/, 'Name states no reconnect_time'],
+])('%s without %s is neither better nor safer', (design, removed, omission) => {
   const [before, after] = textsOf(design, removed, '');
   expect(effectsBetween(before, after)).toMatchObject({ worse: [], better: [], gaps: [] });
   for (const [comparison, names] of [
@@ -79,7 +67,7 @@ it.each<readonly [design: keyof typeof designs, removed: RegExp, need: string]>(
     expect(designsVerdict(comparison, names)).toEqual({
       state: 'pending',
       title: 'It is not known which design is safer',
-      detail: `New may only look better because Role has no ${need} there.`,
+      detail: `New may only look better because ${omission} there.`,
     });
   }
 });
