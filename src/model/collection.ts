@@ -3,7 +3,7 @@
 import { indexInList, spliced } from '../util/arrays';
 import { memoize } from '../util/memoize';
 import type { Collection } from './cluster';
-import { namesWithDomain } from './computer-names';
+import { matchComputer, namesWithDomain, shortNameOf } from './computer-names';
 
 interface Named {
   readonly kind: string;
@@ -70,6 +70,15 @@ export function collectionOf<T extends Named>(
   const index = new Map<string, T>();
   for (const one of all.toReversed()) index.set(keyOf(one), one);
   return createIndexed(all, names, index, new Map<string, T>(), keyOf);
+}
+
+/** Returns the element that the name of a computer means. */
+export function findComputer<T>(elements: Collection<T>, name: string): T | undefined {
+  const key = name.toLowerCase();
+  const shortName = shortNameOf(name);
+  const found = elements.get(key) ?? elements.get(shortName);
+  if (found || key !== shortName) return found;
+  return elements.get(matchComputer(key, elements.keysWithDomain(key)));
 }
 
 /** Consecutive elements that are replaced by others. */

@@ -1,7 +1,6 @@
 /** Decides when two names mean one computer, such as `FILER` and `filer.example.com`. Case is ignored. */
 
 import { append, unique } from '../util/arrays';
-import type { Collection } from './cluster';
 
 /** Returns a name in lower case and without its domain. An IP address has no domain. */
 export function shortNameOf(name: string): string {
@@ -48,15 +47,6 @@ export function namesWithDomain(names: Iterable<string>): ReadonlyMap<string, re
     if (shortName !== name.toLowerCase()) append(byShortName, shortName, name);
   }
   return byShortName;
-}
-
-/** Returns the element that the name of a computer means. */
-export function findComputer<T>(elements: Collection<T>, name: string): T | undefined {
-  const key = name.toLowerCase();
-  const shortName = shortNameOf(name);
-  const found = elements.get(key) ?? elements.get(shortName);
-  if (found || key !== shortName) return found;
-  return elements.get(matchComputer(key, elements.keysWithDomain(key)));
 }
 
 /** A path `\\server\share\…`. */

@@ -2,7 +2,8 @@
 
 import { memoize } from '../util/memoize';
 import type { Cluster } from './cluster';
-import { findComputer, fullNameOf, matchComputer, namesWithDomain, shortNameOf } from './computer-names';
+import { findComputer } from './collection';
+import { fullNameOf, matchComputer, namesWithDomain, shortNameOf } from './computer-names';
 import type { ClusterNode, Disk, Group, Resource, Server, Storage, VirtualMachine } from './elements';
 import { findGroup } from './guest-clusters';
 import { declaredSpellingOf, declaredVolumeOf, resolveInGroup, resolvePath } from './paths';

@@ -7,7 +7,7 @@ import type { Attribute, Block, Item } from '../../language/tree';
 import { affinityRulesOf } from '../../model/affinity';
 import { blocksIn } from '../../model/bind/element';
 import type { Cluster } from '../../model/cluster';
-import { findComputer } from '../../model/computer-names';
+import { findComputer } from '../../model/collection';
 import type { Design } from '../../model/design';
 import { isAvailabilityGroup, type ClusterNode, type Group, type Resource, type Scenario } from '../../model/elements';
 import { filePathsOf, providersOfPath } from '../../model/needs/storage';

@@ -2,7 +2,7 @@
 
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { Cluster } from '../../model/cluster';
-import { findComputer } from '../../model/computer-names';
+import { findComputer } from '../../model/collection';
 import type { Copy, DataOwner } from '../../model/copies';
 import { filePathsOf, providersOf, withoutIso, type StorageProvider } from '../../model/needs/storage';
 import { resolvePath } from '../../model/paths';

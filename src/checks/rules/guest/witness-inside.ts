@@ -1,7 +1,8 @@
 /** The rule `guest/witness-inside`, explained in docs/rules/guest/witness-inside.md. */
 
 import type { Cluster } from '../../../model/cluster';
-import { findComputer, isSameComputer, readSharePath } from '../../../model/computer-names';
+import { findComputer } from '../../../model/collection';
+import { isSameComputer, readSharePath } from '../../../model/computer-names';
 import type { ClusterNode, GuestCluster, VirtualMachine } from '../../../model/elements';
 import { elementsIn } from '../../queries/elements';
 import { memberRefs } from '../../queries/guests';

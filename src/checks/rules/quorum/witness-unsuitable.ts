@@ -4,7 +4,7 @@ import type { Fix, Related } from '../../../language/declaration';
 import { writeSize } from '../../../language/schema/units';
 import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
-import { findComputer } from '../../../model/computer-names';
+import { findComputer } from '../../../model/collection';
 import type { ClusterNode, Disk, Group, Resource } from '../../../model/elements';
 import {
   isSharePath,

@@ -3,7 +3,8 @@
 import type { Fix } from '../../../language/declaration';
 import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
-import { findComputer, isSameComputer, readSharePath, type SharePath } from '../../../model/computer-names';
+import { findComputer } from '../../../model/collection';
+import { isSameComputer, readSharePath, type SharePath } from '../../../model/computer-names';
 import type { Resource, Volume } from '../../../model/elements';
 import { findGroup } from '../../../model/guest-clusters';
 import { resolvePath, sharesFitting } from '../../../model/paths';
