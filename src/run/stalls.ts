@@ -86,26 +86,42 @@ function isOutage(run: RunWithStalls, stall: IoStall, subject: Subject, from_ms:
   if (stall.io.hasTimedOut) return true;
   const wait_ms = Math.min(stall.to_ms, run.end_ms) - from_ms;
   if (isWaitTooLong(run.cluster, subject, wait_ms, () => scopeOfWait(run, stall, from_ms))) return true;
-  return subject.kind === 'guest_cluster' && hasRoleOutage(run, stall, subject);
+  return holdsForRole(run, stall, subject, isOutageFromItsStart);
 }
 
+type StallTest = (run: RunWithStalls, stall: IoStall, subject: Subject) => boolean;
+
+const isOutageFromItsStart: StallTest = (run, stall, subject) =>
+  isOutage(run, stall, subject, backdate(run, subject, stall.from_ms));
+
 /** A guest cluster is down whenever one of its roles is, and the roles have their own RTOs. */
-function hasRoleOutage(run: RunWithStalls, during: IoStall, { name }: Subject): boolean {
-  const roles = run.cluster.guestClusters.get(name.toLowerCase())?.groups ?? [];
+function holdsForRole(run: RunWithStalls, during: IoStall, { kind, name }: Subject, test: StallTest): boolean {
+  const roles = kind === 'guest_cluster' ? (run.cluster.guestClusters.get(name.toLowerCase())?.groups ?? []) : [];
   const isDuring = ({ from_ms, to_ms }: Stall): boolean => from_ms < during.to_ms && during.from_ms < to_ms;
   return roles.some((role) => {
     const subject = subjectOf('group', role.name);
     const stalls = stallsBySubject(run).of(subject).filter(waitsForIo).filter(isDuring);
-    return stalls.some((stall) => isOutage(run, stall, subject, backdate(run, subject, stall.from_ms)));
+    return stalls.some((stall) => test(run, stall, subject));
   });
 }
 
-/** Returns the stalls of a run with those of `further` that are outages. The others must not lengthen an outage either. */
+/** A subject that is down already waits from its failure until the stall ends. */
+function delaysReturnTooLong(run: RunWithStalls, stall: IoStall, subject: Subject): boolean {
+  const { from_ms, to_ms, io } = stall;
+  const failure_ms = timeOfFailure(run.log.all(), { began: io.began, from_ms }) ?? from_ms;
+  const wait_ms = Math.min(to_ms, run.end_ms) - failure_ms;
+  if (isWaitTooLong(run.cluster, subject, wait_ms, () => scopeOfWait(run, stall, from_ms))) return true;
+  return holdsForRole(run, stall, subject, delaysReturnTooLong);
+}
+
+/** Returns the stalls of a run with those of `further` that are too long. The others must not lengthen an outage. */
 export function withStallsTooLong(run: RunWithStalls, further: readonly IoStall[]): readonly Stall[] {
   if (further.length === 0) return run.stalls;
   const withAll = { ...run, stalls: [...run.stalls, ...further] };
-  const isTooLong = (stall: IoStall): boolean =>
-    stall.subjects.some((subject) => isOutage(withAll, stall, subject, backdate(withAll, subject, stall.from_ms)));
+  const isTooLong = (stall: IoStall): boolean => {
+    const test = stall.io.wasAvailable ? isOutageFromItsStart : delaysReturnTooLong;
+    return stall.subjects.some((subject) => test(withAll, stall, subject));
+  };
   return [...run.stalls, ...further.filter(isTooLong)];
 }
 

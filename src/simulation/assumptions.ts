@@ -288,7 +288,7 @@ export const assumptionRules = {
   },
   'held-io': {
     section: 'Storage',
-    text: 'A node holds I/O for the path_timeout if it loses its last path to a storage, or if a storage other than a pool fails. Its starts, stops and outgoing live migrations wait too if they need the storage. I/O to a Cluster Shared Volume also waits from the loss of its owner until another node owns it, but that delays no start or move. Any node that could own the volume counts as its owner if it fails or is cut off. A virtual machine without files counts as being on such a volume, unless the design only has other places for it. I/O that continues or is redirected within 60 s is not an outage by itself, unless it exceeds an RTO. Otherwise the outage counts from the failure.',
+    text: 'A node holds I/O for the path_timeout if it loses its last path to a storage, or if a storage other than a pool fails. Its starts, stops and outgoing live migrations wait too if they need the storage. I/O to a Cluster Shared Volume also waits from the loss of its owner until another node owns it, but that delays no start or move. Any node that could own the volume counts as its owner if it fails or is cut off. Files that a design does not name count as being on such a volume, unless the design only has other places for them. I/O that continues or is redirected within 60 s is not an outage by itself, unless it exceeds an RTO. Otherwise the outage counts from the failure.',
     source: sources.multipath,
   },
   'resumes-after-file-server': {

@@ -45,6 +45,14 @@ storage Array { kind = iscsi }
 disk Data { storage = Array  shared_volume = true  clustered = false  volume "C:/ClusterStorage/Data" }
 guest_cluster G { members = [G1, G2, G3]  storage = [Array]  ${role} }`,
   );
+const service = 'group SQL { owner = G1  tier = Gold  generic_service Engine }';
+const crashG3 = '0s crash virtual_machine G3';
+const fastGuests = (rto: string): string =>
+  design(
+    rto,
+    `${machine('G1', 'owner = A')}\n${machine('G2', 'owner = B')}
+guest_cluster G { members = [G1, G2]  version = "2016"  quorum { witness = "cloud" }  ${service} }`,
+  );
 const slow = (threshold: number): string => `same_subnet_threshold = ${threshold}`;
 const zoned = design('5s', `${third}\n${gold}`).replace('storage SAN', 'storage SAN { nodes = [A, B] }');
 const fourth = 'node E { memory = 64GB }';
@@ -80,9 +88,15 @@ describe('the wait for a new owner of a Cluster Shared Volume', () => {
     ['does not hold what can only be on a file share', withStorage('storage Filer { kind = smb }'), failA, ''],
     ['holds a scale-out file server without volumes', withStorage('storage SAN', bareShares), failA, 'Files 0-20'],
     ['also without storage', withStorage('', bareShares), failA, 'Files 0-20'],
-    ['holds a role on a volume of its guest cluster', inGuests(database), '0s crash virtual_machine G3', 'G 0-20, G3 0-80.5, SQL 0-20'],
-    ['holds a scale-out file server in guests', inGuests(bareShares.replace('owner = B', 'owner = G1')), '0s crash virtual_machine G3', 'Files 0-20, G 0-20, G3 0-80.5'],
-    ['does not hold other roles in guests', inGuests('group SQL { owner = G1  tier = Gold  generic_service Engine }'), '0s crash virtual_machine G3', 'G3 0-80.5'],
+    ['holds a role on a volume of its guest cluster', inGuests(database), crashG3, 'G 0-20, G3 0-80.5, SQL 0-20'],
+    ['holds a scale-out file server in guests', inGuests(bareShares.replace('owner = B', 'owner = G1')), crashG3, 'Files 0-20, G 0-20, G3 0-80.5'],
+    ['does not hold other roles in guests', inGuests(service).replace('storage = [Array]', ''), crashG3, 'G3 0-80.5'],
+    ['holds those on shared disks without a disk of their own', inGuests(service), crashG3, 'G 0-20, G3 0-80.5, SQL 0-20'],
+    ['holds a guest cluster without roles', `${inGuests('')}\napplication Shop { needs = G  tier = Gold }`, crashG3, 'G 0-20, G3 0-80.5, Shop 0-20'],
+    ['delays a role that has failed over sooner', fastGuests('20s'), failA, 'G 0-26, G1 0-340.5, SQL 0-26'],
+    ['unless that is within its RTO', fastGuests('26s'), failA, 'G 0-18, G1 0-340.5, SQL 0-18'],
+    ['follows a pause without a drain', withStorage(pool), '0s pause node A; 1m fail node A', 'V 60-80'],
+    ['does not follow a node that has left before', design('5s', `${third}\n${gold}`).replace('storage SAN', 'storage SAN { nodes = [B, D] }'), '0s stop node D; 10m fail node A', ''],
     ['holds a scale-out file server', design('10s', goldShares), failA, 'Files 0-26'],
     ['also if its owner is isolated', design('10s', `${third}\n${goldShares}`), '0s isolate node A', 'Files 0-20'],
     ['holds what is on its shares', design('10s', behindShare), failA, 'V 0-26'],

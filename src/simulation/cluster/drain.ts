@@ -33,6 +33,7 @@ export function drainNode(engine: Engine, node: NodeRun, cause: number): void {
   else {
     if (!node.paused) node.drainedGroups = [];
     node.paused = true;
+    node.isPausedWithVolumes = false;
     beginDrain(engine, node, cause, `${node.subject.name} is paused and drained: its roles move to other nodes`);
   }
 }
@@ -170,6 +171,7 @@ export function pauseNode(engine: Engine, node: NodeRun, cause: number): void {
     return;
   }
   node.paused = true;
+  node.isPausedWithVolumes = true;
   node.drainedGroups = [];
   const rule: RuleId = 'paused-keeps-vote';
   const text = `${node.subject.name} is paused and accepts no further roles`;

@@ -285,6 +285,7 @@ function regroup(engine: Engine, since: number, heartbeat: Heartbeat, cause: num
   if (last !== undefined || isWitnessDue) noteVoteChange(engine, last ?? cause);
   if (last === undefined) return cause;
   const removed = members.filter(({ member }) => !member);
+  engine.removedForArbitration = engine.witnessArbitration ? [...engine.removedForArbitration, ...removed] : removed;
   if (owner) arbitrateWitness(engine, owner, last);
   planQuarantines(engine, removed, last);
   noteMembershipChange(engine, last);

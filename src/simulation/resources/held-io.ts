@@ -100,9 +100,9 @@ function reviewOwnerStalls(host: Engine): void {
     stall.io = { ...stall.io, ended: event };
   }
   for (const [key, { subject, disk, owner }] of waiting) {
-    if (!disk || openOwnerStalls.has(key) || ioStalls.has(key)) continue;
-    const volume = describeVolume(disk, owner);
-    const stall = stallFromNow(host, subject, { why: 'detection', names: [volume] }, event);
+    if (openOwnerStalls.has(key) || ioStalls.has(key)) continue;
+    const reason: Reason = { why: 'detection', ...(disk && { names: [describeVolume(disk, owner)] }) };
+    const stall = stallFromNow(host, subject, reason, event);
     openOwnerStalls.set(key, stall);
     ownerStalls.push(stall);
   }

@@ -25,7 +25,7 @@ import type { AwaitedOwner, MissingOwners, VolumeWithoutOwner } from '../storage
 import type { DiskPart } from '../structure/structure';
 
 interface AwaitedDisk {
-  /** Undefined for the databases of an availability group. */
+  /** Undefined for the databases of an availability group, and for the undeclared roles of a guest cluster. */
   readonly disk: DiskPart | undefined;
   /** Whether I/O to it fails, instead of being held. */
   readonly isLost: boolean;
@@ -206,8 +206,9 @@ export class WaitingServices {
     for (const { key } of host.cluster.disks.all) {
       const disk = diskOf(host, key);
       const users = running.filter((node) => hasPathToDisk(host, node, disk));
-      const [first, ...others] = users.map((node) => this.#heldDisk(node, [disk]));
-      if (disk.subject && first && !others.includes(undefined)) this.#add(disk.subject, first);
+      const awaited = users[0] && this.#heldDisk(users[0], [disk]);
+      if (disk.subject && awaited && users.every((node) => this.#heldDisk(node, [disk])))
+        this.#add(disk.subject, awaited);
     }
   }
 
@@ -250,6 +251,9 @@ export class WaitingServices {
     const [ofRole] = guest.groups.filter(shouldRun).flatMap((role) => this.#diskOf(role) ?? []);
     const disk = ofRole ?? (ofMembers.includes(undefined) ? undefined : ofMembers[0]);
     if (disk) this.#add(subject, disk);
+    // Any member can own the roles that the design does not declare.
+    else if (guest.groups.length === 0 && this.#missingIn(engine))
+      this.#add(subject, { disk: undefined, isLost: false });
   }
 
   #addNlbCluster({ nlb, subject, hosts }: NlbRun): void {

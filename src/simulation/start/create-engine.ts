@@ -77,6 +77,7 @@ function nodeRun(
     shuttingDown: false,
     isShutDown: false,
     paused: state === 'paused',
+    isPausedWithVolumes: false,
     excludedAs: undefined,
     capacityMb: nodeMb(node),
     localMachines: noMachines,

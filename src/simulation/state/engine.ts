@@ -103,6 +103,8 @@ export class Engine {
   witnessRestart: Task | undefined = undefined;
   /** Planned end of the wait for a witness whose owner was lost. Nothing fails over before it. */
   witnessArbitration: Task | undefined = undefined;
+  /** The members that were removed when that wait began, or since. */
+  removedForArbitration: readonly NodeRun[] = [];
   /** The last event given to `noteContactChange`, while its task is planned. */
   contactChanged: number | undefined = undefined;
   /** The task of `noteVoteChange` is planned. Groups take no steps before it. */

@@ -63,6 +63,8 @@ export interface NodeRun extends Load {
   // Maintenance (cluster/drain.ts).
   /** An administrator has paused it: it takes no further groups. */
   paused: boolean;
+  /** It was paused without a drain, so it has kept its Cluster Shared Volumes. */
+  isPausedWithVolumes: boolean;
   drain: Drain | undefined;
   /** Its drives in a pool take no writes, from the end of a drain until it is resumed. */
   isInMaintenanceMode: boolean;

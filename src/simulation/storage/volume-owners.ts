@@ -1,10 +1,12 @@
 /** I/O to a Cluster Shared Volume waits while its owner gives no answer, until another node owns it (rule `held-io`). */
+import type { Cluster } from '../../model/cluster';
 import { detectionTime, heartbeatBetween } from '../../model/heartbeats';
-import { mayUseAnySharedPlace } from '../../model/needs/storage';
+import { isOnShare, mayUseAnySharedPlace } from '../../model/needs/storage';
 import { sharedPlacesOf } from '../../model/needs/unnamed-files';
 import { isPool } from '../../model/pools';
 import { alwaysToleratedWait, ioTimeout_ms } from '../../run/tolerated-waits';
 import { ofEach, present } from '../../util/arrays';
+import { lazy } from '../../util/memoize';
 import { hasLostSomeContact, hasPendingMembershipChange, haveLostContact, isUp } from '../questions/nodes';
 import type { Engine } from '../state/engine';
 import type { NodeRun, ResourceRun } from '../state/records';
@@ -24,8 +26,12 @@ export interface VolumeWithoutOwner {
   readonly owner: AwaitedOwner;
 }
 
+/** No disk can have this key. */
+const undeclaredVolumeKey = '';
+
 function isMissing(engine: Engine, node: NodeRun): boolean {
-  return isUp(node) ? hasLostSomeContact(engine, node) : isSuccessorUndecided(engine, node);
+  if (isUp(node)) return hasLostSomeContact(engine, node);
+  return isSuccessorUndecided(engine, node) && (node.member || engine.removedForArbitration.includes(node));
 }
 
 /** The search for waiting services reads all roles, so it is left out unless an RTO is short or the heartbeats are slow. */
@@ -37,14 +43,19 @@ function canWaitBeTooLong({ cluster, nodeList }: Engine, owner: NodeRun): boolea
 }
 
 /** A design cannot state the owner, and every drain changes it. So any node counts that could own the volume. */
-function mayOwn({ paused, position }: NodeRun, { storage }: DiskPart): boolean {
-  return !paused && storage?.reachedBy[position] !== 0;
+function mayOwn({ paused, isPausedWithVolumes, position }: NodeRun, { storage }: DiskPart): boolean {
+  return (!paused || isPausedWithVolumes) && storage?.reachedBy[position] !== 0;
 }
 
 /** The nodes of one cluster that have failed or are cut off, and still own their volumes. */
 export class MissingOwners {
   /** By the keys of the disks. */
   readonly #recordedOwners: ReadonlyMap<string, NodeRun | undefined>;
+  readonly #allVolumes = lazy(() => {
+    const { cluster, structure } = this.engine;
+    const places = sharedPlacesOf(cluster).all.map((place) => structure.disks.ofProvider(place));
+    return places.filter((place) => this.#isSharedVolume(place));
+  });
 
   constructor(
     readonly engine: Engine,
@@ -87,29 +98,31 @@ export class MissingOwners {
 
   /** Finds the volumes that a host does not see among the disks of a resource: those of a guest cluster, and those of unnamed files. */
   findForResource({ part, group }: ResourceRun): VolumeWithoutOwner | undefined {
-    const { cluster } = this.engine;
     if (!group.owner) return undefined;
-    if (!cluster.host) return this.#findAmongVolumes([group.owner], this.#volumesOfUnnamedFiles(part, group.part));
-    const disks = part.allDisks(cluster);
-    if (isScaleOut(group.part)) return this.findForScaleOut([group.owner], disks);
-    return this.#findAmongVolumes(
-      [group.owner],
-      disks.filter(({ isCsv }) => isCsv),
-    );
+    const { host } = this.engine.cluster;
+    const volumes = host ? this.#volumesInGuest(host, part, group.part) : this.#volumesOfUnnamedFiles(part, group.part);
+    return this.#findAmongVolumes([group.owner], volumes);
   }
 
   #undeclaredVolume(): DiskPart {
-    return this.engine.structure.disks.of('');
+    return this.engine.structure.disks.of(undeclaredVolumeKey);
+  }
+
+  /** A role without a disk of its own can only use the shared disks of a guest cluster as Cluster Shared Volumes. */
+  #volumesInGuest(host: Cluster, part: ResourcePart, role: GroupPart): readonly DiskPart[] {
+    const disks = part.allDisks(this.engine.cluster);
+    const declared = disks.filter(({ isCsv }) => isCsv);
+    if (declared.length > 0 || role.disks.length > 0) return declared;
+    const usesSharedDisks = disks.length > 0 && !isOnShare(host, part.resource);
+    return usesSharedDisks || isScaleOut(role) ? [this.#undeclaredVolume()] : [];
   }
 
   /** They can be on any volume. If the design has no place for a virtual machine, it is on a volume that is not declared. */
   #volumesOfUnnamedFiles({ resource, machine }: ResourcePart, role: GroupPart): readonly DiskPart[] {
-    const { cluster, structure } = this.engine;
+    const { cluster } = this.engine;
     if (!mayUseAnySharedPlace(cluster, resource)) return [];
-    const places = sharedPlacesOf(cluster).all.map((place) => structure.disks.ofProvider(place));
-    const lacksPlace = machine !== undefined && places.length + role.disks.length === 0;
-    if (lacksPlace && cluster.profile.sharedVolumes) return [this.#undeclaredVolume()];
-    return places.filter((place) => this.#isSharedVolume(place));
+    const lacksPlace = machine !== undefined && sharedPlacesOf(cluster).all.length + role.disks.length === 0;
+    return lacksPlace && cluster.profile.sharedVolumes ? [this.#undeclaredVolume()] : this.#allVolumes();
   }
 }
 
