@@ -5,6 +5,7 @@ import type { Design } from '../model/design';
 import { ofEach } from '../util/arrays';
 import { runToEnd } from '../util/slices';
 import { blocksSimulation } from './codes';
+import { scenarioAt } from './queries/syntax';
 import type { DeclarationRule, Rule } from './rule';
 import { checksFor } from './rule-index';
 import { allRules } from './rules';
@@ -116,4 +117,9 @@ function suppressingIn(design: Design): readonly DeclarationSuppressions[] {
     if (suppressing) all.push(suppressing);
   }
   return all;
+}
+
+/** Checks whether a finding is an error outside the scenarios. The cluster may then not work as simulated. */
+export function isDesignError({ severity, place }: Finding): boolean {
+  return severity === 'error' && !scenarioAt(place);
 }

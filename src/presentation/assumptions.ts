@@ -192,6 +192,7 @@ const treatments: Readonly<Record<keyof Assumptions, Treatment>> = {
   withoutOwner: 'shown',
   withUnsuitableHosts: 'shown',
   withoutFiles: 'folded',
+  withoutVolumes: 'shown',
   onLocalDrives: 'shown',
   withoutSharedStorage: 'shown',
   uncabledServers: 'shown',
@@ -338,6 +339,12 @@ export function designAssumptions(
       (names, choose) =>
         `${names} ${choose('names no files, so it counts', 'name no files, so they count')} as on ${sharedPlacesOf(cluster).only?.name ?? ''}.`,
       gaps.files.advice,
+    ),
+    withoutVolumes: about(
+      found.withoutVolumes,
+      (names, choose) =>
+        `${names} ${choose('declares no volumes, so its', 'declare no volumes, so their')} data counts as having the default resiliency.`,
+      'Add a disk for each volume.',
     ),
     onLocalDrives: about(
       found.onLocalDrives,

@@ -19,13 +19,14 @@ import {
   type DifferentInterruption,
   type Excess,
   type LackingProtection,
+  type Omission,
   type SafetyComparison,
   type Weakness,
 } from '../analysis/changes/safer';
 import type { KindVerdict, Safety } from '../analysis/changes/safety';
+import type { UnstatedNeed } from '../analysis/changes/unstated-needs';
 import { ignoredValues } from '../checks/ignored-values';
 import { formatRounded } from '../model/duration';
-import type { Provider } from '../model/required-providers';
 import type { EffectsView } from '../protocol/effect-lines';
 import type { PageVerdictView } from '../protocol/interchange';
 import { distinct } from '../util/arrays';
@@ -253,15 +254,16 @@ function verdictWithoutWeakness(
   };
 }
 
-const needNames: Readonly<Record<Provider, string>> = {
+const needNames: Readonly<Record<UnstatedNeed['kind'], string>> = {
   disk: 'disk',
+  storage: 'storage',
   network_name: 'network name',
   ip_address: 'IP address',
 };
 
-function describeOmission(unstated: NonNullable<SafetyComparison['unstated']>): string {
-  if ('attribute' in unstated) return `${unstated.element.name} states no ${unstated.attribute}`;
-  return `${unstated.role.name} has no ${needNames[unstated.kind]} ${unstated.name}`;
+function describeOmission(omission: Omission): string {
+  if ('attributes' in omission) return `it leaves out ${formatSome(omission.attributes)}`;
+  return `${omission.role.name} has no ${needNames[omission.kind]} ${omission.name} there`;
 }
 
 function unknownVerdict(detail: string): PageVerdictView {
@@ -274,7 +276,7 @@ export function designsVerdict(comparison: SafetyComparison, names: SideNames, e
   const [first] = weaknesses;
   if (unstated)
     return unknownVerdict(
-      `${atStart(names[unstated.side])} may only look better because ${describeOmission(unstated)} there.`,
+      `${atStart(names[unstated.side])} may only look better because ${describeOmission(unstated)}.`,
     );
   if (!first && assumingDomain)
     return unknownVerdict(

@@ -1,4 +1,5 @@
 /** Finds all in which one of two designs is worse. A verdict is left out if the recovery table already says the same. */
+import { isDesignError } from '../../checks/check';
 import type { Cluster } from '../../model/cluster';
 import type { Scenario } from '../../model/elements';
 import { inputOfScenario } from '../../run/input';
@@ -56,11 +57,12 @@ function mayHaveBeenToleratedWait({ downtime: { option } }: TargetResult, old: T
   return isAutomatic && option.downtime.ms <= Math.min(ioTimeout_ms, old.targets.rto_ms);
 }
 
-/** A new service is compared with the best of its tier. A miss of the old design only counts if it has ended. */
+/** A new service is compared with the best of its tier. A miss of the old design only counts if it is known to have ended. */
 function missedTargets(
   { own, other, side, counterparts }: ComparedDesigns,
   recoveries: readonly WorseRecovery[],
 ): readonly Drawback[] {
+  if (side === 'a' && other.findings.some(({ finding }) => isDesignError(finding))) return [];
   const byKey = groupBy(other.targets, resultKey);
   const byTier = groupBy(other.targets, ({ tier }) => counterparts.of(tier));
   const comparedWith = ({ holder, scope, tier }: TargetResult): readonly TargetResult[] => {

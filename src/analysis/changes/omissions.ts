@@ -4,14 +4,14 @@ import type { FaultKind } from '../../model/kinds';
 import { domainControllersOf } from '../../model/needs/needs';
 import type { SafetyComparison } from './safer';
 import type { Counterparts } from './counterparts';
-import { unstatedFact } from './unstated-facts';
+import { unstatedFacts } from './unstated-facts';
 import { unstatedNeed } from './unstated-needs';
 
 /** Checks whether an element of both designs has lost a fact, a file, a workload or a need. */
 export function omitsFacts(counterparts: Counterparts): boolean {
   const { before, after } = counterparts;
   return (
-    unstatedFact(after, before, counterparts) !== undefined ||
+    unstatedFacts(after, before, counterparts).length > 0 ||
     unstatedNeed(after, before, counterparts) !== undefined ||
     before.virtualMachines.all.some((old) => {
       const { vhds, workloads } = counterparts.of(old) ?? old;

@@ -21,12 +21,13 @@ import {
 import { tabledDesignOf } from './worst-recoveries';
 import { type Harm, type Outcome, allDown, harmedBy, harms, narrowOutcome, worstFirst } from '../failures/outcome';
 import type { Progress } from '../progress';
+import { withChanges } from '../questions/cautious-cluster';
 import { simulatorOf } from '../result/result';
 import { hasTargets, targetsOfDesign } from '../targets/misses';
 import type { TargetsVerdict } from '../targets/targets';
 import { longerInterruptions, type LongerInterruption } from './longer-interruptions';
 import { assessSafety, assessWithAssumedDomain, type KindVerdict, type Safety } from './safety';
-import { type UnstatedFact, unstatedFact } from './unstated-facts';
+import { unstatedFacts } from './unstated-facts';
 import { type UnstatedNeed, unstatedNeed } from './unstated-needs';
 
 export type Side = 'a' | 'b';
@@ -58,6 +59,9 @@ export interface DifferentInterruption extends LongerInterruption {
   readonly side: Side;
 }
 
+/** What only one of two designs states: a need of a role, or the values of some attributes. */
+export type Omission = UnstatedNeed | { readonly attributes: readonly string[] };
+
 export interface SafetyComparison extends Readonly<Record<Side, Safety>> {
   /** Undefined if they are equal, or each is better in something. */
   readonly safer: Side | undefined;
@@ -69,7 +73,7 @@ export interface SafetyComparison extends Readonly<Record<Side, Safety>> {
   /** The design that looks better in something only because it declares no domain controllers. */
   readonly assumingDomain: Side | undefined;
   /** What the design `side` leaves out, which may be why it looks better. Neither design is then safer. */
-  readonly unstated?: (UnstatedNeed | UnstatedFact) & { readonly side: Side };
+  readonly unstated?: Omission & { readonly side: Side };
   /** Only if all kinds of failures are compared. They do not decide which is safer. */
   readonly targets?: Readonly<Record<Side, TargetsVerdict | undefined>>;
 }
@@ -359,20 +363,6 @@ function looksBetter({ weaknesses, interruptions, targets }: SafetyComparison, s
 }
 
 /** A design is not safer because one of its roles states fewer needs. It can still be less safe. */
-function withOmission(comparison: SafetyComparison): SafetyComparison {
-  const { a, b, safer, weaknesses } = comparison;
-  for (const side of ['a', 'b'] as const) {
-    const other = otherSide[side];
-    if (safer === other || !looksBetter(comparison, side)) continue;
-    const counterparts = new Counterparts(a.cluster, b.cluster);
-    const designs = [comparison[side].cluster, comparison[other].cluster, counterparts] as const;
-    // Without a fact, a failure is not tested, which is no weakness of the other design. But a time can look shorter.
-    const unstated = unstatedNeed(...designs) ?? (weaknesses.length === 0 ? unstatedFact(...designs) : undefined);
-    if (unstated) return { ...comparison, safer: undefined, unstated: { ...unstated, side } };
-  }
-  return comparison;
-}
-
 const knownSafeties = memoize<Cluster, Map<string, Safety>>(() => new Map());
 
 /** A design is often compared with one version after another. */
@@ -394,11 +384,10 @@ export interface CompareOptions {
   readonly differsOnlyInPlacement?: boolean;
 }
 
-/** Simulates the failures of two designs, and compares the verdicts. */
-export function* compareSafety(
+function* compareAsStated(
   a: Cluster,
   b: Cluster,
-  { kinds, differsOnlyInPlacement }: CompareOptions = {},
+  { kinds, differsOnlyInPlacement }: CompareOptions,
 ): Generator<Progress, SafetyComparison, undefined> {
   const nodes = nodesToCompare(a, b);
   const comparison = compareAssessed(
@@ -408,11 +397,43 @@ export function* compareSafety(
     { a: yield* assessWithAssumedDomain(a, b, nodes, kinds), b: yield* assessWithAssumedDomain(b, a, nodes, kinds) },
     kinds ? [] : yield* furtherWeaknesses(a, b),
   );
-  if (kinds) return comparison;
-  if (![a, b].some(hasTargets)) return withOmission(comparison);
+  if (kinds || ![a, b].some(hasTargets)) return comparison;
   const targets = {
     a: yield* targetsOfDesign(simulatorOf(a)),
     b: yield* targetsOfDesign(simulatorOf(b)),
   };
-  return withOmission({ ...comparison, targets });
+  return { ...comparison, targets };
+}
+
+/** Returns what a design that looks better leaves out. Values only count if it no longer looks better with them. */
+function* omissionOf(
+  side: Side,
+  designs: Readonly<Record<Side, Cluster>>,
+  options: CompareOptions,
+): Generator<Progress, Omission | undefined, undefined> {
+  const counterparts = new Counterparts(designs.a, designs.b);
+  const own = designs[side];
+  const other = designs[otherSide[side]];
+  const need = unstatedNeed(own, other, counterparts);
+  if (need) return need;
+  const changes = unstatedFacts(own, other, counterparts);
+  if (changes.length === 0) return undefined;
+  const completed = yield* compareAsStated(withChanges(own, changes), other, options);
+  return looksBetter(completed, 'a') ? undefined : { attributes: distinct(changes.map(({ attribute }) => attribute)) };
+}
+
+/** Simulates the failures of two designs, and compares the verdicts. Neither is safer for what it leaves out. */
+export function* compareSafety(
+  a: Cluster,
+  b: Cluster,
+  options: CompareOptions = {},
+): Generator<Progress, SafetyComparison, undefined> {
+  const comparison = yield* compareAsStated(a, b, options);
+  if (options.kinds) return comparison;
+  for (const side of ['a', 'b'] as const) {
+    if (comparison.safer === otherSide[side] || !looksBetter(comparison, side)) continue;
+    const omission = yield* omissionOf(side, { a, b }, options);
+    if (omission) return { ...comparison, safer: undefined, unstated: { ...omission, side } };
+  }
+  return comparison;
 }

@@ -9,6 +9,8 @@ export interface UnstatedFact {
   /** Of the design that does not state the fact. */
   readonly element: NamedElement;
   readonly attribute: string;
+  /** What the other design states. */
+  readonly value: unknown;
 }
 
 /** These describe the real world. Their defaults are only estimates. */
@@ -31,16 +33,17 @@ function factsOf({ kind }: AnyElement): readonly string[] {
     .filter((name) => !settings.has(name));
 }
 
-/** Returns the first fact that an element of both designs only states in `other`. */
-export function unstatedFact(own: Cluster, other: Cluster, counterparts: Counterparts): UnstatedFact | undefined {
+/** Returns the facts that an element of both designs only states in `other`. */
+export function unstatedFacts(own: Cluster, other: Cluster, counterparts: Counterparts): readonly UnstatedFact[] {
   const pairs = [
     { stating: other.settings, element: own.settings },
     ...namedElementsOf(other).map((stating) => ({ stating, element: counterparts.of(stating) })),
   ];
-  for (const { stating, element } of pairs) {
-    if (!stating || !element) continue;
-    const attribute = factsOf(stating).find((fact) => isStated(other, stating, fact) && !isStated(own, element, fact));
-    if (attribute !== undefined) return { element, attribute };
-  }
-  return undefined;
+  return pairs.flatMap(({ stating, element }) => {
+    if (!stating || !element) return [];
+    const values: Readonly<Record<string, unknown>> = { ...stating.values };
+    return factsOf(stating)
+      .filter((attribute) => isStated(other, stating, attribute) && !isStated(own, element, attribute))
+      .map((attribute) => ({ element, attribute, value: values[attribute] }));
+  });
 }

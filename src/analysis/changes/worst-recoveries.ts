@@ -7,7 +7,13 @@ import { memoizeSlices } from '../../util/memoize';
 import type { Fault } from '../failures/faults';
 import { type RecoveryCase, type RecoveryColumn, type RecoveryTable, recoveryTableOf } from '../grid/recovery-table';
 import type { Work } from '../progress';
-import { keepsRunning, type MissingFact, type RecoveryMethod, type RecoveryOption } from '../recovery/option';
+import {
+  type Figure,
+  keepsRunning,
+  type MissingFact,
+  type RecoveryMethod,
+  type RecoveryOption,
+} from '../recovery/option';
 
 export type FailureKind = FaultKind | 'at_rest';
 
@@ -56,8 +62,13 @@ export function isCopyUseless({ method, downtime }: RecoveryOption): boolean {
 /** Without these facts, a time is unknown, but the way back is known. */
 const factsOfTimes: readonly MissingFact['kind'][] = ['lag', 'restore_speed', 'size', 'mttr', 'data_size', 'outdated'];
 
+/** Checks whether a figure lacks no fact that could change the way back. */
+export function isFromKnownMethod({ missing }: Figure): boolean {
+  return !missing || factsOfTimes.includes(missing.kind);
+}
+
 export function isMethodKnown({ downtime, dataLoss }: RecoveryOption): boolean {
-  return [downtime, dataLoss].every(({ missing }) => !missing || factsOfTimes.includes(missing.kind));
+  return isFromKnownMethod(downtime) && isFromKnownMethod(dataLoss);
 }
 
 /** More is worse. An unknown way counts for more than two unknown figures. */

@@ -27,6 +27,7 @@ import {
   type NeededElement,
 } from '../../model/needs/needs';
 import { filePathsOf, onlyPlaceOf, providersOfWitness } from '../../model/needs/storage';
+import { isPoolWithoutVolumes } from '../../model/needs/unnamed-files';
 import { carriesClients, isPlaced, pathNetworksOf } from '../../model/networks';
 import { startingMachines } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
@@ -102,6 +103,8 @@ export interface Assumptions {
   readonly fitsOnlyAsPlaced: boolean;
   /** Virtual machines and SQL Server instances that name no files, and so count as in the only place for them. */
   readonly withoutFiles: readonly Resource[];
+  /** Pools that count as having one volume of the default resiliency, if several nodes fail together. */
+  readonly withoutVolumes: readonly Storage[];
   /** Databases that name no storage, and so count as on the drives of their nodes. */
   readonly onLocalDrives: readonly Resource[];
   /** SQL Server instances, which cannot fail over without shared storage. */
@@ -295,9 +298,10 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
   const needingDomain = [{ kind: 'cluster', name: cluster.name, quorum } as const, ...guestClusters.all].filter(
     (one) => one.quorum !== undefined && witnessNeedsDomain(cluster, one.quorum),
   );
+  const faultsAtOnce = maxFaults === Infinity ? Math.max(1, cluster.tolerates) : maxFaults;
   const fitsOnlyAsPlaced =
     cluster.groups.all.some((role) => !role.values.owner && startingMachines(role).length > 0) &&
-    isMemoryTight(cluster, kinds, maxFaults === Infinity ? Math.max(1, cluster.tolerates) : maxFaults);
+    isMemoryTight(cluster, kinds, faultsAtOnce);
   const losesNodes = kinds.some((kind) => kind === 'node' || canSplit[kind]);
   return {
     sites:
@@ -310,6 +314,8 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
     withoutOwner: losesNodes ? placedByOrder(cluster, kinds) : [],
     withUnsuitableHosts: losesNodes ? guestsWithUnsuitableHosts(cluster) : [],
     withoutFiles: hasStorage ? withoutFiles(cluster).flatMap(([one]) => (onlyPlaceOf(cluster, one) ? one : [])) : [],
+    withoutVolumes:
+      losesNodes && faultsAtOnce > 1 ? storages.all.filter((storage) => isPoolWithoutVolumes(cluster, storage)) : [],
     onLocalDrives: hasStorage ? databasesOnLocalDrives(cluster) : [],
     withoutSharedStorage:
       losesNodes && disksOutsideInstances(cluster).length > 0

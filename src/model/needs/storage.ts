@@ -176,7 +176,7 @@ function isBareFileServer(cluster: Cluster, resource: Resource): boolean {
 }
 
 /** Checks whether a guest cluster lists a storage, or its members have a VHD Set. */
-function hasSharedStorage(cluster: Cluster, guest: GuestCluster): boolean {
+export function hasSharedStorage(cluster: Cluster, guest: GuestCluster): boolean {
   if (guest.values.storage?.length) return true;
   return membersOf(cluster, guest).some(({ vhds }) => vhds.some(({ key }) => key.endsWith('.vhds')));
 }

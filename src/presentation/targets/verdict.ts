@@ -12,7 +12,7 @@ import {
   formatHolders,
 } from '../../analysis/targets/wording';
 import type { DesignFailures } from '../../analysis/tolerance/single-faults';
-import { scenarioAt } from '../../checks/queries/syntax';
+import { isDesignError } from '../../checks/check';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf } from '../../model/copies';
@@ -193,7 +193,7 @@ export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[
 
 /** Returns a sentence if a design has errors outside its scenarios. */
 export function describeDesignErrors(findings: readonly Finding[]): readonly string[] {
-  const { length } = findings.filter(({ severity, place }) => severity === 'error' && !scenarioAt(place));
+  const { length } = findings.filter(isDesignError);
   return length > 0 ? [`The design has ${formatCount(length, 'error')}, so it may not work as simulated.`] : [];
 }
 
