@@ -12,7 +12,7 @@ export interface Condition {
   readonly failed: readonly FailedElement[];
   /** How many copies a volume of a pool lacks on nodes that are not known, by the key of its disk. */
   readonly lackingCopies: ReadonlyMap<string, number>;
-  /** The keys of the only nodes that may own a Cluster Shared Volume and have a path to it, by the key of its disk. */
+  /** The keys of the only nodes that may own a disk and have a path to it, by its key. */
   readonly volumeOwners: ReadonlyMap<string, readonly string[]>;
   /** The names of the services that only the design protects. They have to survive all the same. */
   readonly requiredServices: ReadonlySet<string>;

@@ -17,6 +17,7 @@ import { describeRestriction, restrictedSettings } from '../interchange/import/c
 import { describeRefusedHop } from '../interchange/import/cluster/second-hop';
 import type { Cluster } from '../model/cluster';
 import { bytesPerMb, formatMemory } from '../model/memory';
+import { networksOfSwitch } from '../model/virtual-switches';
 import type { Assumption } from '../protocol/assumptions';
 import type { PageVerdictView } from '../protocol/pages';
 import type { QuestionView } from '../protocol/questions';
@@ -111,6 +112,9 @@ export function collectedAssumptions({ cluster, design, health }: CollectedClust
     ...(health.hasInterfaceStates
       ? []
       : [assumed('The states of network interfaces are unknown. Those of their networks apply.')]),
+    ...health.privateSwitches
+      .filter((name) => networksOfSwitch(cluster, name).length === 0)
+      .map((name) => leftOut(`Virtual switch ${name} is private or internal on all nodes. That counts as intended.`)),
     ...(isDegraded && cluster.condition?.lackingCopies.size
       ? [assumed('A degraded volume lacks its copies on the nodes where that is worst.')]
       : []),

@@ -5,6 +5,9 @@ import type { Cluster } from '../../model/cluster';
 import { mustSurvive } from '../../model/must-survive';
 import { reaches } from '../../model/owners';
 import { storagesOf } from '../../model/replicas';
+import { networksOfSwitch } from '../../model/virtual-switches';
+import { structureOf } from '../../simulation/structure/structure';
+import { groupBy } from '../../util/arrays';
 import { formatSome } from '../../util/text';
 import { ImportError, importBlocks, type ImportedBlocks, type ImportOptions, type InputFile } from '../import';
 import type { ClusterHealth } from '../import/cluster/health';
@@ -58,6 +61,30 @@ function unreadMachines(cluster: Cluster, imported: Cluster): readonly string[] 
   return unread.length > 0 ? [`the memory of ${formatSome(unread.map(({ name }) => name))}`] : [];
 }
 
+/** A switch that only has addresses of other networks may still reach its designed one, through a VLAN that the file does not show. */
+function unknownSwitchNetworks(design: Cluster, imported: Cluster, { uplinks }: ClusterHealth): readonly string[] {
+  const byName = groupBy(uplinks, ({ name }) => name.toLowerCase());
+  return [...byName.values()].flatMap((onNodes) => {
+    const [{ name }] = onNodes;
+    const real = onNodes.flatMap(({ networks }) => networks).map((network) => network.toLowerCase());
+    const designed = networksOfSwitch(design, name).filter(({ key }) => imported.networks.get(key));
+    const isDoubtful = real.length > 0 && designed.every(({ key }) => !real.includes(key));
+    return isDoubtful && designed[0] ? `whether virtual switch ${name} leads to ${designed[0].name}` : [];
+  });
+}
+
+/** A role that cannot run on its real owner moves at the start of a run, whose verdict is then about another placement. */
+function unexplainedOwners(cluster: Cluster, { problems }: ClusterHealth): readonly string[] {
+  const { groups, nodes } = structureOf(cluster);
+  const outages = new Set(problems.filter(({ isOutage }) => isOutage).map(({ name }) => name));
+  return [...groups.values()].flatMap(({ group, runs, owner, mayTake }) => {
+    const node = nodes[owner];
+    if (!runs || !node || node.values.state === 'down' || mayTake[owner] === 1) return [];
+    const isReported = [group, ...group.resources].some(({ name }) => outages.has(name));
+    return isReported ? [] : `how ${group.name} can run on ${node.name}`;
+  });
+}
+
 /** Checks whether an import also gets a verdict for right now. Other sources than the collector script mostly lack states. */
 export function hasCurrentState({ health, collectedAt }: ImportedBlocks): boolean {
   if (!health || health.damage) return false;
@@ -93,13 +120,16 @@ export function readCollected(
     ...(design ? unreadMachines(cluster, side.cluster) : []),
     ...unknownNetworkUses(cluster, health, blocks.drafts, design),
     ...unknownPaths(cluster, health),
+    ...unexplainedOwners(cluster, health),
   ];
   const cables = unknownCables(cluster, health);
   const needsCables = mustSurvive(cluster, { kind: 'switch' }) || mustSurvive(cluster, { kind: 'adapter' });
+  const unreadable = design ? unknownSwitchNetworks(design, side.cluster, health) : [];
   const current = {
     ...health,
     problems: design ? problemsAgainstDesign(design, cluster, health) : health.problems,
-    unknown: [...health.unknown, ...unknown, ...cables],
+    unknown: [...health.unknown, ...unknown, ...cables, ...unreadable],
+    unreadable: [...health.unreadable, ...unreadable],
     essentialUnknown: [...health.essentialUnknown, ...unknown, ...(needsCables ? cables : [])],
   };
   return { cluster, design, health: current, collectedAt, withoutMemory, repaired: () => side.repaired(design) };

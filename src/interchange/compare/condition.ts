@@ -106,12 +106,10 @@ function lostStorages(cluster: Cluster, health: ClusterHealth): readonly FailedE
   });
 }
 
-/**
- * A node that has lost the path to one disk may have lost any other disk of that storage, which can stand for several
- * arrays. A single lost path is only simulated for a Cluster Shared Volume.
- */
+/** A node that has lost the path to one disk may have lost any other disk of that storage, which can stand for several arrays. */
 export function unknownPaths(cluster: Cluster, health: ClusterHealth): readonly string[] {
   const lost = lostStorages(cluster, health);
+  const known = [...health.disksWithPaths, ...health.disksSeenByAll];
   return cluster.nodes.all.flatMap((node) => {
     const affected = cluster.disks.all
       .filter((disk) => lacksPath(health, node, disk))
@@ -120,8 +118,7 @@ export function unknownPaths(cluster: Cluster, health: ClusterHealth): readonly 
     const disks = cluster.disks.all
       .filter(({ values }) => !values.shared_volume && affected.some(({ key }) => key === values.storage?.key))
       .filter(({ name }) => health.diskOwners.has(name) && health.diskOwners.get(name) !== node.name);
-    if (disks.some((disk) => lacksPath(health, node, disk))) return `whether roles can run on ${node.name}`;
-    const unknown = disks.map(({ name }) => name).filter((name) => !health.disksWithPaths.includes(name));
+    const unknown = disks.map(({ name }) => name).filter((name) => !known.includes(name));
     return unknown.length > 0 ? `the path from ${node.name} to ${formatSome(unknown)}` : [];
   });
 }

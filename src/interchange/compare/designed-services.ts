@@ -7,6 +7,7 @@ import { type Group, isOtherRole, type VirtualMachine } from '../../model/elemen
 import { elementsLacking, isNeedMet } from '../../model/needs/needs';
 import { isAssumed } from '../../model/stated';
 import { tierOf } from '../../model/tiers';
+import { networksOfSwitch } from '../../model/virtual-switches';
 import { applicationsOffByDesign, isOffByDesign } from '../../run/applications';
 import { groupBy } from '../../util/arrays';
 import type { ClusterHealth } from '../import/cluster/health';
@@ -37,6 +38,12 @@ function hasLostSwitch(
   return successors.length < lost.length;
 }
 
+/** A private switch can be intended, unless the design gives it a network. */
+function hasLostUplink(design: Cluster, { privateSwitches }: ClusterHealth, real: VirtualMachine): boolean {
+  const connected = privateSwitches.filter((name) => switchKeysOf(real).includes(name.toLowerCase()));
+  return connected.some((name) => networksOfSwitch(design, name).length > 0);
+}
+
 function absentServices(
   design: Cluster,
   cluster: Cluster,
@@ -58,6 +65,8 @@ function absentServices(
     if (!running.has(real)) return own[0] ?? problem(real.kind, real.name, 'stopped');
     if (designed.kind !== 'group' && real.kind !== 'group' && hasLostSwitch(design, health, designed, real))
       return problem(real.kind, real.name, 'without_switch', true);
+    if (real.kind !== 'group' && hasLostUplink(design, health, real))
+      return problem(real.kind, real.name, 'disconnected', true);
     return own.find(({ state }) => state === 'paused');
   };
 

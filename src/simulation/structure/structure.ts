@@ -4,7 +4,7 @@
  */
 import { affinityRulesOf, antiAffinitiesOf } from '../../model/affinity';
 import type { Cluster } from '../../model/cluster';
-import type { ClusterNode, VirtualMachine, Workload } from '../../model/elements';
+import type { ClusterNode, Disk, VirtualMachine, Workload } from '../../model/elements';
 import { guestDisks } from '../../model/guest-clusters';
 import { withImpliedVolume, type EffectivePool } from '../../model/implied/volume';
 import { sharedVhdKey } from '../../model/needs/shared-vhds';
@@ -190,13 +190,20 @@ function diskParts(cluster: Cluster, nodes: readonly ClusterNode[], subjectNumbe
     storages.set(storage.key, part);
     return part;
   };
+  // In a real cluster, a node can lack one disk of a storage. A Cluster Shared Volume is then redirected.
+  const withRealPaths = (disk: Disk | undefined, storage: StoragePart | undefined): StoragePart | undefined => {
+    const owners = disk && !disk.values.shared_volume ? cluster.condition?.volumeOwners.get(disk.key) : undefined;
+    if (!owners || !storage) return storage;
+    const reachedBy = storage.reachedBy.map((path, at) => (owners.includes(nodes[at]?.key ?? '') ? path : 0));
+    return { key: storage.key, reachedBy };
+  };
   const create = (key: string, provider: StorageProvider | undefined): DiskPart => {
     const disk = provider?.kind === 'disk' ? provider : undefined;
     // Nodes can lose their path to the host of a share as they do that to a storage.
     const storage =
       provider && isShareHost(provider)
         ? { key, reachedBy: new Uint8Array(nodes.length).fill(1) }
-        : storagePart(provider?.kind === 'storage' ? provider.key : disk?.values.storage?.key);
+        : withRealPaths(disk, storagePart(provider?.kind === 'storage' ? provider.key : disk?.values.storage?.key));
     const replica = disk && storage && storagePart(usableReplicaOf(cluster, disk)?.key);
     // Files that are on a storage, on one or another of its Cluster Shared Volumes, are redirected like these.
     const isOfVolumes = provider?.kind === 'storage' && provider.values.kind !== 'smb' && !cluster.host;

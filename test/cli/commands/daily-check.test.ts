@@ -67,6 +67,12 @@ const lostPathBesideLun = (OwnerNode: string): Json => ({
   'Disks.0.BusType': 'SAS',
   'Disks.2': { Resource: 'Lun', BusType: 'SAS' },
 });
+const withoutUplinks: Json = Object.fromEntries(
+  [0, 1].flatMap((index): [string, unknown][] => [
+    [`Nodes.${index}.Switches.0.SwitchType`, 'External'],
+    [`Nodes.${index}.Adapters`, [{ Adapter: 'P1', SwitchName: 'Other', Status: 'Up' }]],
+  ]),
+);
 const leftover = (State: string): Json => ({ 'VMs.2': machine('Old', { State, IsClustered: false }) });
 const failedHistory = {
   'Groups.2': { Name: 'SDDC Group', GroupType: 'CoreSddc', State: 'Failed' },
@@ -183,6 +189,7 @@ describe('the daily check', () => {
     ['a lost path', 'pair', noPath, '111', 'the loss of HV01: HV02 has no storage path to disk Data'],
     ['a lost path to one of two volumes', 'pair', { ...noPath, ...secondVolume }, '111', 'the loss of HV01: HV02 has no'],
     ['a lost path beside a LUN of another node', 'pair', lostPathBesideLun('HV01'), '111', 'the path from HV02 to Lun is unknown'],
+    ['a lost path beside a disk that all nodes see', 'pair', { ...lostPathBesideLun('HV01'), 'Resources.5.OwnerGroup': 'Cluster Group', 'Groups.length': 2, 'Disks.2.SeenBy': ['HV01', 'HV02'] }, '000', 'survives any one node, but HV02 has no storage path to disk More'],
     ['a lost path beside a LUN of that node', 'pair', lostPathBesideLun('HV02'), '000', 'HV02 has no storage path to disk More'],
     ['a path that the design lacks', 'onePath', noPath, '111', 'has a path to Store.'],
     ['an unavailable volume', 'pair', access('Unavailable'), '111', 'HV02 has no access to disk Data'],
@@ -196,6 +203,7 @@ describe('the daily check', () => {
     ['an unplugged switch without VMs', 'cabled', { ...uplinks('Up', 'Up'), 'Nodes.0.Adapters.2': { Adapter: 'P9', SwitchName: 'Lab', Status: 'Disconnected' } }, '000', 'survives'],
     ['a stopped file server beside a task', 'pair', { ...database({ Engine: 'Offline' }), 'Resources.8.ResourceType': 'File Server' }, '111', 'has an outage'],
     ['a role whose service is deleted', 'role', Object.fromEntries(Object.entries(database({}, { State: 'Online' })).slice(0, 4)), '001', 'resource Agent'],
+    ['a switch without adapters on all nodes', 'pair', withoutUplinks, '000', 'but the uplink of virtual switch VMs is unknown'],
     ['working cables', 'cabled', uplinks('Up', 'Up'), '000', 'survives'],
     ['a dead uplink of another name', 'cabled', uplinks('Up', 'Up', 'Disconnected'), '011', 'the switch of P3 on HV01 is unknown'],
     ['dead uplinks to one switch', 'cabled', { ...uplinks('Disconnected', 'Up'), 'Nodes.1.Adapters': uplinks('Disconnected', 'Up')['Nodes.0.Adapters'] }, '011', 'S2: HV01 and HV02 have no link on adapter P1'],
@@ -205,7 +213,7 @@ describe('the daily check', () => {
     ['a LUN that all nodes see', 'pair', lun(['HV01', 'HV02']), '000', 'survives any one node.'],
     ['a LUN in an older file', 'pair', lun(), '000', 'but whether every node sees Lun is unknown'],
     ['a LUN that only its owner sees', 'pair', lun(['HV01']), '111', 'the loss of HV01: HV02 has no storage path to disk Lun'],
-    ['the same beside a working volume', 'pair', { ...lun(['HV01'], 'SAS'), ...access('Direct') }, '111', 'cannot be verified: HV02 has no storage path'],
+    ['the same beside a working volume', 'pair', { ...lun(['HV01'], 'SAS'), ...access('Direct') }, '111', 'the loss of HV01: HV02 has no storage path to disk Lun'],
     ['a storage space in a role', 'pair', lun(['HV01'], 'Spaces'), '000', 'survives any one node.'],
     ['no interface for iSCSI', 'pair', { ...lun(), ...iscsiOnOwner }, '111', 'HV02 has lost network SAN'],
     ['no such interface, but a path', 'pair', { ...lun(['HV01', 'HV02']), ...iscsiOnOwner }, '000', 'survives'],

@@ -44,6 +44,32 @@ const uplinks = Object.fromEntries(
   ]),
 );
 const privateSwitch = { 'Nodes.0.Switches.0.SwitchType': 'External', 'Nodes.1.Switches.0.SwitchType': 'Private' };
+const privateOnAll = { ...privateSwitch, 'Nodes.0.Switches.0.SwitchType': 'Private' };
+/** The switch of each node is on the adapter of one of its two networks. */
+const switchOn = (...networks: readonly number[]): Json =>
+  Object.fromEntries(
+    networks.flatMap((chosen, node): [string, unknown][] => {
+      const adapters = [0, 1].map((network) => ({
+        Adapter: `NIC${network}`,
+        SwitchName: network === chosen ? 'VMs' : null,
+        Address: [`10.0.${network}.1${node}`],
+      }));
+      return [
+        [`Nodes.${node}.Adapters`, adapters],
+        ...adapters.map(({ Address }, at): [string, unknown] => [
+          `NetworkInterfaces.${2 * node + at}.Address`,
+          Address[0],
+        ]),
+      ];
+    }),
+  );
+const diskWitness = (...SeenBy: readonly string[]): Json => ({
+  'Quorum.ResourceType': 'Physical Disk',
+  'Resources.0.ResourceType': 'Physical Disk',
+  'Disks.1': { Resource: 'Witness', BusType: 'SAS', SeenBy },
+  'Disks.0.BusType': 'SAS',
+  'SharedVolumes.0.Access': ['HV01', 'HV02'].map((Node) => ({ Node, StateInfo: 'Direct' })),
+});
 const stopped = (index: number): Json => ({ [`Groups.${index}.State`]: 'Offline', [`VMs.${index}.State`]: 'Off' });
 
 describe('a cluster some time after it was built', () => {
@@ -99,8 +125,14 @@ describe('a cluster some time after it was built', () => {
     ['pair', privateSwitch, '111', 'Web is on a virtual switch without a network'],
     ['pair', { 'Nodes.1.Switches': [] }, '111', 'Web uses a virtual switch that its node does not have'],
     ['pool', { 'Nodes.1.Switches.0.Name': 'Other' }, '111', 'Web uses a virtual switch that its node does not have'],
+    ['pair', switchOn(0, 1), '000', 'but the network of virtual switch VMs is unknown'],
+    ['pair', diskWitness('HV01', 'HV02'), '001', 'survives any one node.'],
+    ['pair', diskWitness('HV01'), '111', 'the loss of HV01: HV02 has no storage path to disk Witness'],
+    ['pair', { 'Nodes.1.Switches': null }, '000', 'survives'],
+    ['pair', { 'Nodes.1.Switches': [{ Name: null }] }, '000', 'survives'],
+    ['pool', { 'Resources.2.PossibleOwners': ['HV02', 'HV03'] }, '111', 'cannot be verified: how SQL can run on HV01 is unknown'],
     ['pair', { ...privateSwitch, ...stopped(1) }, '111', 'would not survive the loss of HV01'],
-    ['pair', { ...privateSwitch, 'Nodes.0.Switches.0.SwitchType': 'Private' }, '000', 'survives'],
+    ['pair', privateOnAll, '010', 'survives'],
     ['pair', { ...failedWitness, 'VMs.0.MemoryStartup': 60 * gigabyte }, '111', 'memory. Also, its witness'],
     ['pool', { 'NetworkInterfaces.2.State': 'Failed' }, '110', 'cannot be verified: HV02 has lost network LAN'],
     ['pool', { ...uplinks, 'NetworkInterfaces.2.State': 'Failed' }, '110', 'is not fully online: HV02 has lost network LAN'],
@@ -128,9 +160,17 @@ describe('a cluster some time after it was built', () => {
     expect([alone, ...others].map(({ status }) => status).join('')).toBe(statuses);
   });
 
+  it('says that it takes a private switch for intended, if no design gives it a network', async () => {
+    const { stdout } = await run(['verify', filesOf('pair', privateOnAll).file]);
+    expect(stdout).toContain('Virtual switch VMs is private or internal on all nodes.');
+  });
+
   // prettier-ignore
   it.each<readonly [string, Name, Json, string, string]>([
     ['verify', 'pair', lostIscsi, 'Checked 0 of 2 ', '2 survived'],
+    ['verify', 'pair', switchOn(0, 0), 'survives any one node.', 'virtual switch'],
+    ['verify', 'pair', switchOn(1, 1), 'but whether virtual switch VMs leads to LAN is unknown', 'outage'],
+    ['verify', 'pair', privateOnAll, 'is on a virtual switch without a network', 'intended'],
     ['verify', 'pair', stopped(0), 'but virtual machine SQL does not run', 'missing'],
     ['verify', 'pair', { 'Groups.length': 1, 'VMs.length': 1, 'Resources.length': 3 }, 'but virtual machine Web is missing', 'does not run'],
     ['verify', 'pair', { ...unreached(1, 'Down'), ...stopped(1) }, 'Checked 1 ', '1 survived'],

@@ -17,10 +17,17 @@ import { describeProblems, findFailedElements, problem, recordName, stateOf, typ
 import type { ClusterRecords } from './records';
 import { resourceTypeKey } from './resources';
 import { findRestrictions, restrictedVolumes, type Restriction } from './restrictions';
-import { findRoleDisks, type RoleDisk } from './role-disks';
+import { findDisksSeenByAll, findRoleDisks, type RoleDisk } from './role-disks';
 import { findRefusedHops } from './second-hop';
 import { versionOf, witnessOf } from './settings';
-import { findBandwidths, findUplinks, type SwitchUplink } from './switches';
+import {
+  findBandwidths,
+  findUplinks,
+  privateSwitches,
+  switchesWithDifferentNetworks,
+  switchesWithUnknownUplink,
+  type SwitchUplink,
+} from './switches';
 
 export interface ClusterHealth {
   readonly problems: readonly Problem[];
@@ -41,9 +48,12 @@ export interface ClusterHealth {
   readonly persistentRoles: ReadonlySet<string>;
   /** The online disks of which the file says which nodes reach them. */
   readonly disksWithPaths: readonly string[];
+  readonly disksSeenByAll: readonly string[];
   /** The node on which each disk resource is online, by its name. */
   readonly diskOwners: ReadonlyMap<string, string>;
   readonly uplinks: readonly SwitchUplink[];
+  /** The virtual switches in use that lead to a network on no node. */
+  readonly privateSwitches: readonly string[];
   /** What the links of the slowest node add up to in Mbps, by the name of each measured network. */
   readonly bandwidths: ReadonlyMap<string, number>;
   readonly hasInterfaceStates: boolean;
@@ -150,13 +160,18 @@ function findUnknown(
     about('whether roles can run on', withoutAccess),
     settings.nodes,
   ].filter((text) => text !== false);
-  const others = [poolHealth, settings.resiliency, settings.release, settings.neededResults].filter(
-    (text) => text !== false,
-  );
+  const others = [
+    poolHealth,
+    about('the network of virtual switch', switchesWithDifferentNetworks(records)),
+    settings.resiliency,
+    settings.release,
+    settings.neededResults,
+  ].filter((text) => text !== false);
   const unreadable = [
     ofType('storage replica').length > 0 && 'the state of Storage Replica',
     about('the synchronization of', namesOf(ofType(availabilityGroupType.toLowerCase()))),
     about('whether every node may own', withUnclearOwners),
+    about('the uplink of virtual switch', switchesWithUnknownUplink(records)),
     settings.paths,
     settings.toleratedResults,
   ].filter((text) => text !== false);
@@ -197,12 +212,14 @@ export function readHealth(tables: Tables, records: ClusterRecords): ClusterHeal
     ...findUnknown(records, problems, roleDisks),
     notCollected: findNotCollected(records),
     persistentRoles: new Set(records.groups.filter(isPersistent).map((role) => recordName(role).toLowerCase())),
+    disksSeenByAll: findDisksSeenByAll(records),
     disksWithPaths: [
       ...volumesWithAccess.map((volume) => recordName(volume)),
       ...roleDisks.filter(({ nodesWithoutPath }) => nodesWithoutPath).map(({ name }) => name),
     ],
     diskOwners: new Map(onlineDisks.map((disk) => [recordName(disk), recordName(disk, 'OwnerNode')])),
     uplinks: findUplinks(records),
+    privateSwitches: privateSwitches(records),
     bandwidths: findBandwidths(records),
     hasInterfaceStates: records.all('NetworkInterfaces').some((record) => textProperty(record, 'State') !== undefined),
     rulesOfUnknownStrictness: records

@@ -1,10 +1,12 @@
-/** Finds out whether the nodes that may take over a real role see its disks. */
+/** Finds out whether the nodes that may take over a real role or witness see its disks. */
 
+import { present } from '../../../util/arrays';
 import { flagProperty, type Fields } from '../read/record';
 import { resourcesByGroup, roleRecords } from './groups';
 import { recordName, stateOf } from './problems';
 import type { ClusterRecords } from './records';
 import { ownersIn, resourceTypeKey } from './resources';
+import { witnessOf } from './settings';
 
 export interface RoleDisk {
   readonly name: string;
@@ -28,16 +30,28 @@ export function findRoleDisks(records: ClusterRecords): readonly RoleDisk[] {
     const disk = disks.get(recordName(resource));
     return !disk || !(disk.has('layouts') || /^16$|spaces$/i.test(recordName(disk, 'BusType')));
   };
-  return roleRecords(records)
+  const withPaths = (resources: readonly Fields[]): readonly RoleDisk[] =>
+    resources.filter(isOnlineLun).map((resource) => {
+      const name = recordName(resource);
+      const disk = disks.get(name);
+      const seenBy = disk ? ownersIn(disk, 'SeenBy', records) : [];
+      const lacking = possibleOwnersOf(records, resources).filter((node) => !seenBy.includes(node));
+      return { name, nodesWithoutPath: seenBy.length > 0 ? lacking : undefined };
+    });
+  const ofRoles = roleRecords(records)
     .map(resourcesByGroup(records))
     .filter((resources) => resources.every((resource) => resourceTypeKey(resource) !== 'storage replica'))
-    .flatMap((resources) =>
-      resources.filter(isOnlineLun).map((resource) => {
-        const name = recordName(resource);
-        const disk = disks.get(name);
-        const seenBy = disk ? ownersIn(disk, 'SeenBy', records) : [];
-        const lacking = possibleOwnersOf(records, resources).filter((node) => !seenBy.includes(node));
-        return { name, nodesWithoutPath: seenBy.length > 0 ? lacking : undefined };
-      }),
-    );
+    .flatMap(withPaths);
+  const witness = records.quorum && witnessOf(records.quorum, records.resources).resource;
+  // Older files do not say who sees the witness, and are not doubted for that.
+  return [...ofRoles, ...withPaths(present(witness)).filter(({ nodesWithoutPath }) => nodesWithoutPath)];
+}
+
+/** Returns the disks, of a role or not, that every running node sees. */
+export function findDisksSeenByAll(records: ClusterRecords): readonly string[] {
+  const running = possibleOwnersOf(records, []);
+  return records
+    .all('Disks')
+    .filter((disk) => running.every((node) => ownersIn(disk, 'SeenBy', records).includes(node)))
+    .map((disk) => recordName(disk, 'Resource'));
 }

@@ -1,18 +1,20 @@
 /** Finds out where the virtual switches of a real cluster lead. */
 
 import { plausible } from '../../../language/schema/constraints';
-import { distinct, sumBy } from '../../../util/arrays';
+import { distinct, sumBy, unique } from '../../../util/arrays';
 import { plainText } from '../draft';
 import {
   enumProperty,
   flagProperty,
+  isFields,
+  isList,
   namesProperty,
   numberProperty,
   recordsProperty,
   textProperty,
   type Fields,
 } from '../read/record';
-import { hasCommandFailed, nodeKey, type ClusterRecords } from './records';
+import { connectedSwitches, hasCommandFailed, nodeKey, type ClusterRecords } from './records';
 
 const switchTypes = { 0: 'private', 1: 'internal', 2: 'external' };
 
@@ -68,8 +70,12 @@ export function usableSwitches(records: ClusterRecords, node: Fields): readonly 
 
 /** Checks whether the input has all virtual switches of a node, even if there are none. */
 export function areSwitchesListed(records: ClusterRecords, node: Fields): boolean {
-  if (recordsProperty(node, 'Switches').length > 0) return true;
-  const isRead = node.has('switches') && flagProperty(node, 'Reached') !== false && !areSwitchesUnread(records, node);
+  const value = node.get('switches');
+  // PowerShell writes a list of one entry as that entry.
+  const switches = isList(value) ? value : [value];
+  if (!switches.every((entry) => isFields(entry) && textProperty(entry, 'Name') !== undefined)) return false;
+  if (switches.length > 0) return true;
+  const isRead = flagProperty(node, 'Reached') !== false && !areSwitchesUnread(records, node);
   return isRead && records.nodes.some((other) => recordsProperty(other, 'Switches').length > 0);
 }
 
@@ -139,4 +145,51 @@ export function findUplinks(records: ClusterRecords): readonly SwitchUplink[] {
       };
     }),
   );
+}
+
+function switchesInUse({ machines }: ClusterRecords): readonly string[] {
+  return unique(
+    machines.flatMap((machine) => connectedSwitches(machine) ?? []),
+    (name) => name.toLowerCase(),
+  );
+}
+
+/**
+ * Returns the external switches in use that have an adapter on no node, although other switches have. Their adapters may
+ * be gone, or in a team of another vendor.
+ */
+export function switchesWithUnknownUplink(records: ClusterRecords): readonly string[] {
+  const { nodes } = records;
+  const adapters = nodes.flatMap((node) => recordsProperty(node, 'Adapters'));
+  if (adapters.every((adapter) => textProperty(adapter, 'SwitchName') === undefined)) return [];
+  return switchesInUse(records)
+    .filter((name) => nodes.some((node) => isExternal(node, name)) && named(adapters, 'SwitchName', name).length === 0)
+    .map(plainText);
+}
+
+/** Returns the switches in use that lead to one network on one node, and on another node that has it, only to others. */
+export function switchesWithDifferentNetworks(records: ClusterRecords): readonly string[] {
+  const networksOf = (node: Fields, adapters: readonly Fields[]): readonly string[] =>
+    adapters.flatMap((adapter) => networksOfAdapter(records, node, adapter));
+  return switchesInUse(records)
+    .filter((name) => {
+      const connected = records.nodes
+        .map((node) => ({ node, networks: networksOf(node, adaptersOf(node, name)) }))
+        .filter(({ networks }) => networks.length > 0);
+      return connected.some(({ node, networks }) => {
+        const ofNode = networksOf(node, recordsProperty(node, 'Adapters'));
+        const isElsewhere = (others: readonly string[]): boolean =>
+          others.every((network) => ofNode.includes(network) && !networks.includes(network));
+        return connected.some((other) => isElsewhere(other.networks));
+      });
+    })
+    .map(plainText);
+}
+
+/** Returns the switches in use that are private or internal on every node that has them. */
+export function privateSwitches(records: ClusterRecords): readonly string[] {
+  const typesOf = (name: string) => records.nodes.map((node) => isExternal(node, name));
+  return switchesInUse(records)
+    .filter((name) => typesOf(name).includes(false) && !typesOf(name).includes(true))
+    .map(plainText);
 }
