@@ -25,7 +25,7 @@ const relaxed = edited(preempting, ['8m', '1h']);
 const byOwners = `cluster C { version = "2022"  quorum { witness = "account" } }
 node A { memory = 400GB }
 node B { memory = 400GB }
-tier Top { rto = 10s }
+tier Top { rto = 30s }
 application Front { needs = Web or Mail  tier = Top }
 group Big { owner = A  virtual_machine Big { memory = 70GB } }
 group Web { owner = A  virtual_machine Web { memory = 8GB } }

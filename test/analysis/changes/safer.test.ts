@@ -84,7 +84,10 @@ application Shop { needs = V1 and V2 }`;
   it('is named in the headline and in the cell of a switch that only keeps it down', () => {
     const switches = `${plain}\nswitch Edge\nserver Printer { switch = Edge }`;
     const comparison = compare(needing(switches, 'Lic'), `${needing(switches, 'Lic')} { switch = Edge }`);
-    expect(designsVerdict(comparison, names).title).toBe('B leaves Shop down after more failures');
+    expect(designsVerdict(compare(plain, needing(plain, 'Lic')), names).title).toBe(
+      'B leaves Shop down after more failures',
+    );
+    expect(designsVerdict(comparison, names).detail).toBe('A may only look better because it leaves out switch.');
     expect(designsView(comparison, names).rows.find(({ label }) => label === 'Any one switch')?.b).toEqual({
       state: 'pending',
       text: 'Shop stays down',
