@@ -43,7 +43,7 @@ export function designLabel({ nodes, machines, variant }: MeasuredDesign): strin
 const reporter = `if (require('node:worker_threads').isMainThread)
   process.on('exit', () => require('node:fs').writeSync(3, JSON.stringify(process.resourceUsage())));`;
 
-/** Loaded with the reporter: stands in for a terminal whose user stops the command at some text, which must appear. */
+/** Loaded with the reporter: imitates a terminal whose user stops the command at some text, which must appear. */
 function stopAt(text: string): string {
   return `if (require('node:worker_threads').isMainThread) {
     let isSeen = false;

@@ -10,7 +10,7 @@ import { fitProblems } from './fit';
 const index = fc.nat({ max: 59 });
 const prefix = fc.constantFrom('', 'KH-', 'Finance Server ', 'PRODUCTION-FRANKFURT-', 'WWWWWWWWWWWW');
 
-/** Sound designs with shared volumes, disks of single roles, restricted owners and missing paths. */
+/** Sound designs with Cluster Shared Volumes, disks of single roles, restricted owners and missing paths. */
 const storageDesigns = fc
   .record({
     nodeCount: fc.integer({ min: 1, max: 18 }),

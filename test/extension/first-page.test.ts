@@ -28,7 +28,7 @@ describe('the Properties view in a browser', () => {
     expect(execute.mock.calls).toEqual([hidden, shown]);
   });
 
-  it('does not wait for a page that could not be opened, but for the next', async () => {
+  it('waits for the next page if one could not be opened', async () => {
     const page = new FirstPage();
     await expect(page.open(() => Promise.reject(new Error('not found')))).rejects.toThrow('not found');
     await page.open(show);

@@ -140,7 +140,7 @@ describe('a share that does not depend on its disk', () => {
     expect(runOf(design, `at 0s fail disk Scans; expect Inbox ${words}`)[1].verdicts).toMatchObject([{ passed }]);
   });
 
-  it('is not online without its shared volume either', () => {
+  it('is not online without its Cluster Shared Volume either', () => {
     const scaleOut = `${design}
       disk CSV { storage = SAN  shared_volume = true  volume "C:/ClusterStorage/Volume1" }
       group Apps { file_server All { scale_out = true }  file_share VMs { path = "C:/ClusterStorage/Volume1/VMs" } }`;

@@ -38,7 +38,7 @@ describe.runIf(isLinuxX64)('npm test -- --deep', () => {
     expect(status).toBe(1);
   });
 
-  it('goes on with a new seed after a failure, and stops a test that never ends without losing a failure', () => {
+  it('continues with a new seed after a failure, and stops a test that never ends without losing a failure', () => {
     const endlessAtSecondSeed = `${fails}
       import { existsSync, writeFileSync } from 'node:fs';
       it('ends once', () => {

@@ -14,7 +14,7 @@ import type { PreviewInput } from '../selection';
 /** The input of the Dependencies view. */
 export interface DependencyInput extends PreviewInput {
   readonly graph: DependencyGraph;
-  /** What stands in *Every role needs*, and gets no tags. */
+  /** What appears in *Every role needs*, and gets no tags. */
   readonly base: ReadonlySet<DependencyElement>;
   /** The ids of the elements whose failure alone keeps the shown application down. */
   readonly fatalIds?: readonly string[] | undefined;

@@ -309,7 +309,7 @@ function frameSections(frames: Elements, drawn: ReadonlySet<Piece['subject']>, i
   ];
 }
 
-/** Returns what stands below the graph of the whole design: the frames, and cards for what has no line. */
+/** Returns what appears below the graph of the whole design: the frames, and cards for what has no line. */
 export function sectionsBelow(whole: Piece, input: DependencyInput): readonly PieceSection[] {
   const { cluster, graph, pinnedElements } = input;
   const roles = concatenated(graph.roles, graph.guestRoles);

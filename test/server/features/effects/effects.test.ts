@@ -107,7 +107,7 @@ describe('the calculation of effects', () => {
     expect((await watched(visible)).calculations()).toBe(count);
   });
 
-  it('goes on while a comment is typed', async () => {
+  it('continues while a comment is typed', async () => {
     const { client, edit, calculations } = await watched([]);
     const worse = text.replaceAll('4GB', '20GB');
     await new Promise((resolve) => {
