@@ -28,7 +28,7 @@ export interface ExpectedDowntime {
 }
 
 /** Returns the total outage of each subject in ms, by its key. An outage that does not end counts until `end_ms`. */
-function outageLengths({ outages }: Run, end_ms: number): ReadonlyMap<string, number> {
+function outageLengths({ outages }: Pick<Run, 'outages'>, end_ms: number): ReadonlyMap<string, number> {
   const lengths = new Map<string, number>();
   for (const { subject, from_ms, to_ms } of outages)
     lengths.set(
@@ -36,6 +36,12 @@ function outageLengths({ outages }: Run, end_ms: number): ReadonlyMap<string, nu
       (lengths.get(subjectKey(subject)) ?? 0) + Math.max(0, (to_ms ?? end_ms) - from_ms),
     );
   return lengths;
+}
+
+/** Returns the same for the part of a run before `time_ms`. */
+function outageLengthsBefore({ outages }: Run, time_ms: number): ReadonlyMap<string, number> {
+  const shortened = outages.map((outage) => ({ ...outage, to_ms: Math.min(outage.to_ms ?? time_ms, time_ms) }));
+  return outageLengths({ outages: shortened }, time_ms);
 }
 
 /** A plan counts a virtual machine until its last workload serves. Returns by how many ms it, or a workload, is back sooner. */
@@ -55,6 +61,7 @@ export class DowntimeEstimate {
   readonly #reaction_ms: number;
   readonly #downAnyway: ReadonlySet<string>;
   readonly #lengthsAtRest: ReadonlyMap<string, number>;
+  readonly #lengthsBeforeFault: ReadonlyMap<string, number>;
   /** By the key of the fault. */
   readonly #alone = new Map<string, readonly SingleFailure[]>();
 
@@ -66,6 +73,7 @@ export class DowntimeEstimate {
     this.#reaction_ms = reactionTimeOf(simulator.cluster);
     this.#downAnyway = new Set([...downAtEnd(simulator.atRest.run), ...simulator.atRest.down.map(subjectKey)]);
     this.#lengthsAtRest = outageLengths(simulator.atRest.run, 0);
+    this.#lengthsBeforeFault = outageLengthsBefore(simulator.atRest.run, start_ms);
     for (const key of this.#downAnyway)
       this.#add(key, { faults: [], downtime_ms: year_ms, times: 0, needsAdministrator: false });
   }
@@ -124,7 +132,9 @@ export class DowntimeEstimate {
       }
       const recovered = (down.has(key) ? untilRecovery?.get(key) : undefined) ?? Infinity;
       const isSooner = recovered < length;
-      const each_ms = Math.min(recovered, length) - (this.#lengthsAtRest.get(key) ?? 0);
+      // The time for which a fault keeps a subject down counts in full, also if the subject would have started late.
+      const withoutFault = down.has(key) ? this.#lengthsBeforeFault : this.#lengthsAtRest;
+      const each_ms = Math.min(recovered, length) - (withoutFault.get(key) ?? 0);
       isRecovered ||= isSooner;
       add(key, each_ms, waits || isSooner);
     }
