@@ -4,6 +4,7 @@
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { possibleFaults, type Fault } from '../../../src/analysis/failures/faults';
 import { servicesOf } from '../../../src/analysis/failures/services';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { describeCondition } from '../../../src/analysis/failures/wording';
@@ -11,6 +12,7 @@ import { findingsWithoutPurchases } from '../../../src/analysis/rules/rules';
 import { verifyRequired } from '../../../src/analysis/tolerance/required';
 import { checkDesign } from '../../../src/checks/check';
 import type { Finding } from '../../../src/language/declaration';
+import type { Cluster } from '../../../src/model/cluster';
 import { fullRemark } from '../../../src/presentation/remedies/side-effects';
 import type { RemedyView } from '../../../src/protocol/remedies';
 import { groupBy } from '../../../src/util/arrays';
@@ -71,6 +73,12 @@ const dividedVerdict = 'design/target-not-met';
 
 const warningsOfLosses: ReadonlySet<string> = new Set(['design/not-tolerant', 'quorum/not-tolerant']);
 
+/** A change is judged by the worst single failure of each kind (docs/simulation.md). */
+function comparedFailures(cluster: Cluster, faults: readonly Fault[]): readonly (readonly Fault[])[] {
+  const [first, second] = faults;
+  return first && !second ? possibleFaults(cluster, [first.kind]).map((fault) => [fault]) : [faults];
+}
+
 /** A remedy that removes one reason for a loss can uncover the next. It has not caused that loss. */
 function reportsEarlierLoss({ code, message }: Finding, text: string, changed: string): boolean {
   if (!warningsOfLosses.has(code)) return false;
@@ -78,7 +86,10 @@ function reportsEarlierLoss({ code, message }: Finding, text: string, changed: s
   const { counterexamples } = runToEnd(verifyRequired(new FailureSimulator(clusterOf(changed)), choices));
   const reported = counterexamples.find((outcome) => message.startsWith(`${describeCondition(outcome)},`));
   if (!reported) return false;
-  const before = new FailureSimulator(clusterOf(text)).outcomes(reported.faults).flatMap(({ down }) => down);
+  const simulator = new FailureSimulator(clusterOf(text));
+  const before = comparedFailures(simulator.cluster, reported.faults)
+    .flatMap((faults) => simulator.outcomes(faults))
+    .flatMap(({ down }) => down);
   return reported.down.every(({ name }) => before.some((service) => service.name === name));
 }
 
