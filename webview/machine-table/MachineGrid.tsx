@@ -53,6 +53,9 @@ function isNumeric({ kind }: MachineColumn): boolean {
   return kind !== 'text' && kind !== 'list';
 }
 
+/** In px. Names are indented, and a browser that rounds the width of each letter draws long bold names wider. */
+const spaceAroundName = 20;
+
 /** Returns a width in px for the title, the total and the widest text, in steps so that few edits change it. */
 function widthOf({ key, label, cells }: MachineColumn, total: string): number {
   const font = { size: 12, bold: key === 'name' };
@@ -61,7 +64,7 @@ function widthOf({ key, label, cells }: MachineColumn, total: string): number {
   const width = Math.max(
     textWidth(label, { size: 11 }) + (key === 'outage' ? 20 : 12),
     textWidth(total, { size: 12, bold: true }),
-    key === 'name' ? Math.max(72, widest + 12) : widest + (key === 'outage' ? 20 : 0),
+    key === 'name' ? Math.max(72, widest + spaceAroundName) : widest + (key === 'outage' ? 20 : 0),
   );
   return Math.min(280, Math.ceil((width + 16) / 4) * 4);
 }

@@ -39,8 +39,13 @@ interface RowProps extends ListProps {
   readonly remedy: ShownRemedy;
 }
 
+interface OutcomeProps extends RowProps {
+  readonly isOpen: boolean;
+  readonly onToggle: () => void;
+}
+
 /** What the check has found. A side effect takes the place of the headline, which then opens with it. */
-function Outcome({ remedy, isStopped, isOpen }: RowProps & { readonly isOpen: boolean }): VNode {
+function Outcome({ remedy, isStopped, isOpen, onToggle }: OutcomeProps): VNode {
   const { state, then, gain, cellGain, mark, sideEffects } = remedy;
   if (state === 'unchecked')
     return <p>{isStopped ? 'Not checked for side effects.' : 'Still being checked for side effects…'}</p>;
@@ -55,7 +60,8 @@ function Outcome({ remedy, isStopped, isOpen }: RowProps & { readonly isOpen: bo
       {sideEffects && (
         <p>
           <Mark mark="amber" />
-          {withUnbrokenFigures(isOpen ? sideEffects.text : sideEffects.headline)}
+          {withUnbrokenFigures(isOpen ? sideEffects.text : sideEffects.headline)}{' '}
+          <LinkButton onClick={onToggle}>{isOpen ? 'Less' : 'More'}</LinkButton>
         </p>
       )}
     </>
@@ -64,7 +70,7 @@ function Outcome({ remedy, isStopped, isOpen }: RowProps & { readonly isOpen: bo
 
 function RemedyRow(props: RowProps): VNode {
   const { remedy, onAction, alternative } = props;
-  const { title, state, isFact, remark, sideEffects, isOutdated = false } = remedy;
+  const { title, state, isFact, remark, isOutdated = false } = remedy;
   const [isOpen, setOpen] = useState(false);
   const point = (): void => {
     if (state === 'unchecked' && !isOutdated) onAction('pointAtRemedy', title);
@@ -91,12 +97,11 @@ function RemedyRow(props: RowProps): VNode {
         </Button>
       </div>
       <div class="remedy-outcome quiet">
-        <Outcome {...props} isOpen={isOpen} />
+        <Outcome {...props} isOpen={isOpen} onToggle={() => setOpen(!isOpen)} />
       </div>
       <p class="remedy-price quiet">
         {remark !== '' && <span>{withUnbrokenFigures(remark)}</span>}
         <LinkButton onClick={() => onAction('showRemedy', title)}>Show Change</LinkButton>
-        {sideEffects && <LinkButton onClick={() => setOpen(!isOpen)}>{isOpen ? 'Less' : 'More'}</LinkButton>}
       </p>
     </li>
   );
