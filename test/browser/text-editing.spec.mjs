@@ -45,12 +45,13 @@ describe('editing the text', () => {
     const hasSinglePoint = (found) => found.some((message) => message.includes('single point of failure'));
     await until('the simulated finding', () => problems(page), hasSinglePoint);
     await focusEditor(page, 'edit.hacluster');
-    await page.keyboard.press('Control+End');
+    await goTo(page, 15);
     await page.keyboard.insertText('?');
     await squiggles(page, 'error').first().waitFor();
     await screenshot(page, 'outdated findings');
     assert.ok(hasSinglePoint(await problems(page)));
     await focusEditor(page, 'edit.hacluster');
+    await goTo(page, 15, 2);
     await page.keyboard.press('Backspace');
     await squiggles(page, 'error').first().waitFor({ state: 'detached' });
   });
