@@ -102,6 +102,7 @@ export const analysisLayers = [
   'impact',
   'result',
   'moves',
+  'verdict',
   'failures',
   'placement',
   'variants',

@@ -1,6 +1,7 @@
 /** Checks a whole design once, and returns its findings. */
 
 import type { Finding } from '../language/declaration';
+import type { Cluster } from '../model/cluster';
 import type { Design } from '../model/design';
 import { ofEach } from '../util/arrays';
 import { runToEnd } from '../util/slices';
@@ -21,7 +22,13 @@ import {
   listFindings,
   type FindingsOfRules,
 } from './run-rules';
-import { shownFindings, suppressionsAt, suppressionsIn, type DeclarationSuppressions } from './suppressions';
+import {
+  shownFindings,
+  suppressionsAt,
+  suppressionsIn,
+  severitySettingsIn,
+  type DeclarationSuppressions,
+} from './suppressions';
 
 /** A check in slices of a few milliseconds. */
 export type CheckSlices = Generator<undefined, readonly Finding[], undefined>;
@@ -79,19 +86,31 @@ export function blockingFindings(design: Design): readonly Finding[] {
   return listFindings(design, unread, found, new Map()).filter(isBlocking);
 }
 
-/** Returns the errors that a full check finds, without running the rules that cannot report any. */
-export function errorFindings(design: Design): readonly Finding[] {
-  const isError = ({ severity }: Finding | Rule): boolean => severity === 'error';
-  // A `rules` block can make any finding an error.
-  if (isPartialDesign(design) || design.cluster.rules) return checkDesign(design).filter(isError);
-  const isNeeded = (rule: Rule): boolean => isError(rule) || rule.mayReportErrors === true;
+/** Returns a function that checks whether a rule can report an error in a design, whose `rules` block can raise any finding. */
+export function mayReportError({ rules }: Cluster): (rule: Rule) => boolean {
+  const settings = severitySettingsIn(rules);
+  return ({ code, severity, mayReportErrors }) =>
+    severity === 'error' || mayReportErrors === true || settings.get(code) === 'error';
+}
+
+/** Runs some of the rules. The findings are as they are before comments and `rules` apply. */
+export function findingsOfRules(design: Design, isNeeded: (rule: Rule) => boolean): readonly Finding[] {
   const checked = designWithFacts(design);
   const found = design.bound.flatMap(
     (bound) => checkDeclaration(checksFor(bound).rules.filter(isNeeded), bound, checked) ?? [],
   );
   const inDesign = new Map(designRules.filter(isNeeded).map((rule) => [rule, checkRule(rule, checked)]));
   const unread = ofEach(design.bound, ({ findings }) => findings);
-  return shownFindings(design, listFindings(design, unread, found, inDesign), suppressingIn(design)).filter(isError);
+  return listFindings(design, unread, found, inDesign);
+}
+
+/** Returns the errors that a full check finds, without running the rules that cannot report any. */
+export function errorFindings(design: Design): readonly Finding[] {
+  const isError = ({ severity }: Finding): boolean => severity === 'error';
+  // A `rules` block can also make an error of a comment that hides nothing, which only a full check finds.
+  if (isPartialDesign(design) || design.cluster.rules) return checkDesign(design).filter(isError);
+  const found = findingsOfRules(design, mayReportError(design.cluster));
+  return shownFindings(design, found, suppressingIn(design)).filter(isError);
 }
 
 const rulesOfParts = declarationRules.filter((rule) => rule.runsOnPartialDesign === true);

@@ -32,15 +32,15 @@ const languageCodes = [
 const analysisCodes = [
   { code: 'capacity/not-tolerant', severity: 'error' },
   { code: 'capacity/rule-misses-placement', severity: 'warning' },
-  { code: 'design/not-tolerant', severity: 'warning' },
+  { code: 'design/not-tolerant', severity: 'error' },
   { code: 'design/not-verified', severity: 'info' },
   { code: 'design/single-point-of-failure', severity: 'info' },
   { code: 'design/site-missing', severity: 'info' },
-  { code: 'design/target-not-met', severity: 'warning' },
-  { code: 'quorum/not-tolerant', severity: 'warning' },
+  { code: 'design/target-not-met', severity: 'error' },
+  { code: 'quorum/not-tolerant', severity: 'error' },
   { code: 'quorum/witness-site-missing', severity: 'info' },
-  { code: 'scenario/failed-expectation', severity: 'warning' },
-  { code: 'storage/share-cycle', severity: 'warning' },
+  { code: 'scenario/failed-expectation', severity: 'error' },
+  { code: 'storage/share-cycle', severity: 'error' },
   { code: 'storage/site-missing', severity: 'info' },
   { code: 'storage/unknown-share', severity: 'warning' },
 ] as const satisfies readonly FindingCode[];
@@ -103,6 +103,18 @@ export function isSimulationCode(code: string): boolean {
   return later.has(code);
 }
 
+const verdictCodes: ReadonlySet<string> = new Set([
+  'capacity/rule-misses-placement',
+  'design/not-tolerant',
+  'design/target-not-met',
+  'quorum/not-tolerant',
+]);
+
+/** Checks whether findings of the code only repeat a verdict on failures or targets. Whoever judges that verdict can skip them. */
+export function repeatsVerdict(code: string): boolean {
+  return verdictCodes.has(code);
+}
+
 /** Creates a finding about the language. */
 export function languageFinding(code: (typeof languageCodes)[number]['code'], found: Found): Finding {
   return findingOf(code, languageCodes, found);
@@ -117,6 +129,6 @@ export function analysisFinding(
 }
 
 function findingOf(code: string, codes: readonly FindingCode[], found: Found): Finding {
-  const severity = codes.find((one) => one.code === code)?.severity ?? 'error';
+  const severity = found.severity ?? codes.find((one) => one.code === code)?.severity ?? 'error';
   return { ...found, code, severity, related: found.related ?? [], fixes: found.fixes ?? [] };
 }

@@ -1,19 +1,15 @@
-/** What a design states, but no result counts. This reads all declarations, so it is not for each keystroke. */
+/** Finds the defaults that no result counts. This reads all declarations, so it is not for each keystroke. */
 
 import type { Finding } from '../language/declaration';
 import type { Block, Item } from '../language/tree';
 import type { BoundDeclaration } from '../model/bind/declaration';
 import { blocksIn } from '../model/bind/element';
 import type { Cluster } from '../model/cluster';
-import { groupBy } from '../util/arrays';
-import { memoize } from '../util/memoize';
 import { analysisFinding } from './codes';
 import { copyDefaultToFiles, hasItemLike } from './edits/defaults';
 import type { BlockAt } from './edits/text';
 import { filesOf } from './queries/elements';
-import { checksFor } from './rule-index';
 import { canceledDefaults } from './rules/value/without-effect';
-import { checkDeclaration, designWithFacts } from './run-rules';
 
 type File = readonly [BoundDeclaration, ...BoundDeclaration[]];
 
@@ -62,33 +58,20 @@ function defaultsInWrongFile(files: readonly File[]): readonly Finding[] {
   );
 }
 
-/** Finds defaults that no block inherits, or that none can use, unless another rule reports them. */
-export function unusedDefaults(cluster: Cluster): readonly Finding[] {
+function defaultsWithoutEffect(cluster: Cluster, isWanted: (hasOwnRule: boolean) => boolean): readonly Finding[] {
   const files = filesOf(cluster);
-  const canceled = files.flatMap((file) => canceledDefaults(cluster, file)).filter(({ hasOwnRule }) => !hasOwnRule);
+  const canceled = files
+    .flatMap((file) => canceledDefaults(cluster, file))
+    .filter(({ hasOwnRule }) => isWanted(hasOwnRule));
   return [...defaultsInWrongFile(files), ...canceled.map((found) => analysisFinding('value/without-effect', found))];
 }
 
-/** A longer text is cut. */
-const maxCharacters = 60;
-
-function findIgnored(cluster: Cluster): readonly { readonly text: string; readonly message: string }[] {
-  // The settings of a collected cluster are facts, and Windows ignores the same ones.
-  if (cluster.condition) return [];
-  const checked = designWithFacts({ documents: [], bound: cluster.bound, cluster });
-  const found = cluster.bound.flatMap((bound) => {
-    const rules = checksFor(bound).rules.filter((rule) => rule.findsIgnoredValues);
-    return [...(checkDeclaration(rules, bound, checked)?.values() ?? [])].flat();
-  });
-  const files = filesOf(cluster);
-  const all = [...found, ...defaultsInWrongFile(files), ...files.flatMap((file) => canceledDefaults(cluster, file))];
-  // Two rules can report the same value.
-  return [...groupBy(all, ({ ignored }) => ignored).values()].flatMap(([{ ignored, place, message }]) => {
-    if (!ignored) return [];
-    const text = place.declaration.text.slice(ignored.start, ignored.end).replaceAll(/\s+/g, ' ');
-    return { text: text.length > maxCharacters ? `${text.slice(0, maxCharacters)}…` : text, message };
-  });
+/** Finds defaults that no block inherits, or that none can use. */
+export function ignoredDefaults(cluster: Cluster): readonly Finding[] {
+  return defaultsWithoutEffect(cluster, () => true);
 }
 
-/** Returns each value as it is written, with the message of its finding, even if the design hides that finding. */
-export const ignoredValues = memoize(findIgnored);
+/** The same without those that another rule reports. */
+export function unusedDefaults(cluster: Cluster): readonly Finding[] {
+  return defaultsWithoutEffect(cluster, (hasOwnRule) => !hasOwnRule);
+}

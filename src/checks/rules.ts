@@ -14,6 +14,7 @@ import { tooManyVirtualProcessors } from './rules/capacity/processors';
 import { unevenLoad } from './rules/capacity/uneven-load';
 import { configurationStorageDependencyMissing } from './rules/configuration/storage-dependency-missing';
 import { ambiguousDestination } from './rules/copy/ambiguous-destination';
+import { destinationTooSmall } from './rules/copy/destination-too-small';
 import { incompleteCopy } from './rules/copy/incomplete';
 import { replicationInterval } from './rules/copy/interval';
 import { copyOnSameStorage } from './rules/copy/same-storage';
@@ -331,6 +332,7 @@ export const allRules: readonly Rule[] = [
   unexpectedNeed,
   copyOnSameStorage,
   ambiguousDestination,
+  destinationTooSmall,
   incompleteCopy,
   tooLittleReplicaMemory,
   replicationInterval,

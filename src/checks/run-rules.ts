@@ -6,7 +6,6 @@ import type { BoundDeclaration } from '../model/bind/declaration';
 import type { Design } from '../model/design';
 import { append } from '../util/arrays';
 import { runToEnd } from '../util/slices';
-import { withPathErrorsAsWarnings } from './configuration-paths';
 import { factsIn, factTables, type FactTableRow } from './facts/facts';
 import type { FactTypes, Checked } from './facts/types';
 import type { CollectedFacts } from './incremental/fact-store';
@@ -174,21 +173,8 @@ export function listFindings(
     const isFirst = rule.oncePerPlace === true ? oncePerPlace() : undefined;
     for (const one of found) if (isFirst?.(one.place) ?? true) list.push(one);
   }
-  const findings = withIntendedFixes(
-    design.cluster,
-    withoutUnfoundedAdvice(withPathErrorsAsWarnings(design, list, findingsWithCodes)),
-  );
+  const findings = withIntendedFixes(design.cluster, withoutUnfoundedAdvice(list));
   return [...findings, ...design.documents.flatMap((document) => spellingHints(document))];
-}
-
-/** Runs only the rules with these codes. */
-export function findingsWithCodes(design: Design, codes: readonly string[]): readonly Finding[] {
-  const checked = designWithFacts(design);
-  const isWanted = ({ code }: Rule): boolean => codes.includes(code);
-  const inDeclarations = design.bound.flatMap((bound) =>
-    [...(checkDeclaration(checksFor(bound).rules.filter(isWanted), bound, checked)?.values() ?? [])].flat(),
-  );
-  return [...inDeclarations, ...designRules.filter(isWanted).flatMap((rule) => checkRule(rule, checked))];
 }
 
 /** Creates a filter that accepts each place once. */

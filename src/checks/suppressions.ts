@@ -254,18 +254,25 @@ export function shownFindings(
   ].flatMap((finding) => withSeverity(finding, settings.get(finding.code)));
 }
 
-/** Applies comments and `rules` to findings that come later than the others. Comments and lists without effect are already reported. */
-export function shownSimulationFindings(design: Design, findings: readonly Finding[]): readonly Finding[] {
-  if (findings.length === 0) return findings;
+/** Returns a function that gives the severity of a finding after comments and `rules`; undefined if these hide it. */
+export function shownSeverityIn(design: Design): (finding: Finding) => Severity | undefined {
   const commented = design.bound.flatMap(({ declaration }, position) => {
     const own = suppressionsIn(declaration);
     return own.length === 0 ? [] : (suppressionsAt(design, position, own) ?? []);
   });
   const hides = createSuppressionLookup(design, commented);
   const settings = severitySettingsIn(design.cluster.rules);
-  return findings
-    .filter((finding) => hides(finding).length === 0)
-    .flatMap((finding) => withSeverity(finding, settings.get(finding.code)));
+  return (finding) => {
+    const setting = settings.get(finding.code) ?? finding.severity;
+    return setting === 'off' || hides(finding).length > 0 ? undefined : setting;
+  };
+}
+
+/** Applies comments and `rules` to findings that come later than the others. Comments and lists without effect are already reported. */
+export function shownSimulationFindings(design: Design, findings: readonly Finding[]): readonly Finding[] {
+  if (findings.length === 0) return findings;
+  const shownSeverityOf = shownSeverityIn(design);
+  return findings.flatMap((finding) => withSeverity(finding, shownSeverityOf(finding) ?? 'off'));
 }
 
 /**

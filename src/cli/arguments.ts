@@ -169,7 +169,7 @@ function addTest(program: Command, onCall: OnCall): void {
     .argument(...pathsArgument)
     .addOption(formatOption(['text', 'json']))
     .addOption(new Option('--reporter <reporter>', 'report for a CI server').choices(['junit']))
-    .option('--strict', 'also exit with status 1 if a scenario is not tested, or there is no expectation')
+    .option('--strict', "also exit with status 1 if there is no scenario, or one has no 'expect' line")
     .action(
       (files: string[], { format, reporter, strict }: Pick<TestCall, 'format' | 'strict'> & { reporter?: 'junit' }) => {
         onCall({ command: 'test', files: orCurrentFolder(files), format: reporter ?? format, strict });
@@ -194,7 +194,10 @@ function addVerify(program: Command, onCall: OnCall): void {
   const command = program
     .command('verify')
     .description('simulate every combination of failures and list those the design does not survive')
-    .argument('<file>', 'design, or the .json file of the collector script; - reads standard input')
+    .argument(
+      '[paths...]',
+      'design files, folders or .json files of the collector script (default: the current folder); - reads standard input',
+    )
     .option('--design <file>', 'design that supplies what a collected file lacks, such as what must be survived')
     .addOption(formatOption(['text', 'json']))
     .option(
@@ -205,13 +208,17 @@ function addVerify(program: Command, onCall: OnCall): void {
     .addOption(kindsOption(' (default: node, and must_survive in the design)'))
     .option('--ordered', 'failures happen one after another, each when the cluster has settled (default: all at once)')
     .option('--moves', 'also move every role to each of its possible owners, and report those that do not start')
-    .option('--strict', 'also exit with status 1 if a failure is not tested, or none is simulated');
+    .option(
+      '--strict',
+      'also exit with status 1 if there is nothing to test, or something about a real cluster is unknown',
+    );
   withRemedyOptions(command).action(
     (
-      file: string,
+      paths: string[],
       { format, failures, kinds, ordered = false, moves = false, strict, design, ...others }: VerifyOptions,
     ) => {
-      onCall({ command: 'verify', file, format, failures, kinds, ordered, moves, strict, design, ...others });
+      const files = orCurrentFolder(paths);
+      onCall({ command: 'verify', files, format, failures, kinds, ordered, moves, strict, design, ...others });
     },
   );
 }
@@ -220,11 +227,14 @@ function addTargets(program: Command, onCall: OnCall): void {
   const command = program
     .command('targets')
     .description('check the downtime (RTO) and data loss (RPO) of everything that has a tier')
-    .argument(...fileArgument)
+    .argument(...pathsArgument)
     .addOption(formatOption(['text', 'json']))
-    .addHelpText('after', '\nExit status: 0 if all targets are met; 1 if not; 2 if nothing has a tier.');
-  withRemedyOptions(command).action((file: string, options: Omit<TargetsCall, 'command' | 'file'>) => {
-    onCall({ command: 'targets', file, ...options });
+    .addHelpText(
+      'after',
+      '\nExit status: 0 if all targets are met; 1 if not;\n2 if you name one design, and nothing in it has a tier.',
+    );
+  withRemedyOptions(command).action((files: string[], options: Omit<TargetsCall, 'command' | 'files'>) => {
+    onCall({ command: 'targets', files: orCurrentFolder(files), ...options });
   });
 }
 

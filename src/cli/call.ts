@@ -67,13 +67,13 @@ export interface TestCall {
   readonly command: 'test';
   readonly files: readonly string[];
   readonly format: 'text' | 'json' | 'junit';
-  /** Whether what is not tested fails. */
+  /** Whether it also fails if there is nothing to judge, or something about a real cluster is unknown. */
   readonly strict?: boolean | undefined;
 }
 
 export interface VerifyCall extends RemedyOptions {
   readonly command: 'verify';
-  readonly file: string;
+  readonly files: readonly string[];
   /** The design of a collected cluster. */
   readonly design?: string | undefined;
   readonly format: 'text' | 'json';
@@ -85,7 +85,7 @@ export interface VerifyCall extends RemedyOptions {
   readonly ordered: boolean;
   /** Whether planned moves are tested too. */
   readonly moves: boolean;
-  /** Whether what is not tested fails. */
+  /** Whether it also fails if there is nothing to judge, or something about a real cluster is unknown. */
   readonly strict?: boolean | undefined;
 }
 
@@ -97,7 +97,7 @@ export interface OverviewCall extends RemedyOptions {
 
 export interface TargetsCall extends RemedyOptions {
   readonly command: 'targets';
-  readonly file: string;
+  readonly files: readonly string[];
   readonly format: 'text' | 'json';
 }
 

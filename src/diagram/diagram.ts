@@ -133,7 +133,7 @@ export type EffectLevel = 'down' | 'partial' | 'untested' | 'interrupted';
 
 /** A sentence below the impact graph. */
 export interface ImpactNote {
-  readonly mark: 'green' | 'amber' | 'red';
+  readonly mark: 'green' | 'amber' | 'red' | 'none';
   readonly text: string;
 }
 

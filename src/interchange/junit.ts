@@ -1,5 +1,6 @@
 /** The results of `hacluster test`: as JSON, and as JUnit XML for CI servers. */
 
+import type { Verdict } from '../analysis/verdict/verdict';
 import { element, notInXml, type Attributes, type Tree } from '../diagram/paint/tree';
 import { formatRounded } from '../model/duration';
 import type { Diagnostic, Location } from './diagnostics';
@@ -30,8 +31,6 @@ interface TestCase {
   readonly output?: string;
   readonly failure?: Problem;
   readonly error?: Problem;
-  /** Why it was not tested. */
-  readonly skipped?: string;
 }
 
 /** Combines several problems: the message is the first one, with the number of the others. */
@@ -56,9 +55,8 @@ function caseOf(result: ScenarioResult, times: TestTimes, fileNotes: readonly st
   const output = `${headline}. Simulated time: ${formatRounded(duration_ms)}`;
   const ran = { name, took_ms: times.get(result) ?? 0, output: [output, ...notes, ...fileNotes].join('\n') };
   const failed = expectations.filter(({ passed }) => !passed);
-  if (not_tested !== undefined) {
+  if (not_tested !== undefined && (expectations.length > 0 || !result.passed)) {
     const message = `Not tested: ${not_tested}`;
-    if (result.passed) return { ...ran, skipped: message };
     return { ...ran, failure: { message, type: 'not_tested', lines: [message] } };
   }
   if (failed.length === 0) return ran;
@@ -75,11 +73,18 @@ function refusedCaseOf({ name, message, file, range: { start } }: RefusedScenari
   return { name, took_ms: 0, error: { message: `line ${start.line + 1}: ${message}`, type: 'refused', lines } };
 }
 
-function casesOf(result: FileResult, times: TestTimes): readonly TestCase[] {
+/** A report whose scenarios all pass must not hide why the command fails. */
+function casesOfDoubts(verdict: Verdict | undefined): readonly TestCase[] {
+  const texts = verdict?.doubts.filter(({ blocks, places }) => blocks && places).map(({ text }) => text) ?? [];
+  if (texts.length === 0) return [];
+  return [{ name: 'the design can be judged', took_ms: 0, failure: combineProblems('doubt', texts, texts) }];
+}
+
+function casesOf(result: FileResult, times: TestTimes, verdict: Verdict | undefined): readonly TestCase[] {
   const { file, scenarios, errors = [], refused = [], notes = [] } = result;
   const cases = [...scenarios.map((one) => caseOf(one, times, notes)), ...refused.map(refusedCaseOf)];
   const [first] = errors;
-  if (!first) return cases;
+  if (!first) return [...casesOfDoubts(verdict), ...cases];
   const messages = errors.map(({ message, range }) => `line ${range.start.line + 1}: ${message}`);
   const lines = errors.map(({ file: place = file, code, message, range: { start } }) => {
     return `${place}:${start.line + 1}:${start.character + 1}: ${message} [${code}]`;
@@ -107,28 +112,29 @@ function classNameOf(file: string): string {
 }
 
 function totals(cases: readonly TestCase[]): Attributes {
-  const skipped = cases.filter((one) => one.skipped !== undefined).length;
   return {
     tests: cases.length,
     failures: cases.filter(({ failure }) => failure).length,
     errors: cases.filter(({ error }) => error).length,
-    ...(skipped > 0 && { skipped }),
     time: secondsOf(cases.reduce((sum, { took_ms }) => sum + took_ms, 0)),
   };
 }
 
-function caseElement(classname: string, { name, took_ms, output, failure, error, skipped }: TestCase): Tree {
+function caseElement(classname: string, { name, took_ms, output, failure, error }: TestCase): Tree {
   const problems = Object.entries({ failure, error }).flatMap(([tag, problem]) => {
     return problem ? element(tag, { message: problem.message, type: problem.type }, [problem.lines.join('\n')]) : [];
   });
-  const skips = skipped === undefined ? [] : [element('skipped', { message: skipped }, [])];
   const texts = output === undefined ? [] : [element('system-out', {}, [output])];
-  return element('testcase', { classname, name, time: secondsOf(took_ms) }, [...problems, ...skips, ...texts]);
+  return element('testcase', { classname, name, time: secondsOf(took_ms) }, [...problems, ...texts]);
 }
 
 /** Converts a test report to JUnit XML: a suite for each file, a case for each scenario. */
-export function toJunit(report: TestReport, times: TestTimes = new Map()): string {
-  const suites = report.files.map((file) => ({ name: file.file, cases: casesOf(file, times) }));
+export function toJunit(
+  report: TestReport,
+  times: TestTimes = new Map(),
+  verdicts: ReadonlyMap<FileResult, Verdict> = new Map(),
+): string {
+  const suites = report.files.map((file) => ({ name: file.file, cases: casesOf(file, times, verdicts.get(file)) }));
   return toXml(
     element(
       'testsuites',
@@ -158,7 +164,7 @@ export interface FileResult {
   readonly refused?: readonly RefusedScenarioResult[];
   /** The stated values that the scenarios ignore, as they are written. */
   readonly ignored_values?: readonly string[];
-  /** Says that the design has errors that do not prevent a run. */
+  /** The doubts about the design. */
   readonly notes?: readonly string[];
 }
 

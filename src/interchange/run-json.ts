@@ -1,7 +1,8 @@
 /** Converts a simulated run to the JSON that `simulate` and `test` print. */
 
 import { namesLosingData } from '../analysis/failures/wording';
-import type { Mark, RunResult } from '../analysis/result/result';
+import type { RunResult } from '../analysis/result/result';
+import type { Mark } from '../analysis/verdict/verdict';
 import type { Place } from '../language/declaration';
 import type { Range } from '../language/span';
 import type { Cluster } from '../model/cluster';
@@ -199,7 +200,10 @@ interface ResultJson {
   readonly may_lose_data?: readonly string[];
 }
 
-export function resultToJson({ mark, down, applications, outcome }: RunResult, headline: string): ResultJson {
+export function resultToJson(
+  { down, applications, outcome }: RunResult,
+  { mark, headline }: Pick<ResultJson, 'mark' | 'headline'>,
+): ResultJson {
   const stopped = applications.filter(({ outage_ms }) => outage_ms === Infinity);
   return {
     mark,

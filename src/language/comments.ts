@@ -11,7 +11,7 @@ export const commentPatterns = {
   assumed: /^(?:#|\/\/)\s*assumed\b:?\s*(.*)/,
   assumedRate: /\bassumed: (mtbf)\b/,
   leftOut: /^(?:#|\/\/)\s*left out:\s*(\S.*)/,
-  leftOutRestriction: /^((?:#|\/\/)\s*left out:\s*(restriction|unknown):\s*)(\S.*?)\.?\s*$/,
+  leftOutRestriction: /^(?:#|\/\/)\s*left out:\s*(restriction|unknown):\s*(\S.*?)\.?\s*$/,
   unknownWitness: /^# witness: not in the input \((.*)\)$/,
   knownToFail: /^(?:#|\/\/)\s*fails until\b/,
 } as const;

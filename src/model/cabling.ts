@@ -289,11 +289,11 @@ export function isConnectedToOutside({ switches }: Cluster, { values: { uplinks 
   return uplinks.length === 0 || uplinks.some(({ key }) => !switches.get(key));
 }
 
-/** Returns the nodes that no client network connects to the outside, if the cabling connects other nodes to it. */
+/** Returns the nodes that no client network connects to the outside, if other nodes are connected to it. */
 export function nodesWithoutClients(cluster: Cluster): readonly ClusterNode[] {
-  if (!hasAdapters(cluster)) return [];
-  const connectivity = new Connectivity(cluster);
   const networks = cluster.networks.all.filter(carriesClients);
+  if (networks.length === 0) return [];
+  const connectivity = new Connectivity(cluster);
   const nodes = cluster.nodes.all.filter((node) => !networks.some((one) => connectivity.reachesOutside(node, one)));
   return nodes.length < cluster.nodes.all.length ? nodes : [];
 }

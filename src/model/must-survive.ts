@@ -9,6 +9,11 @@ export function requiredKinds({ settings }: Pick<Cluster, 'settings'>): readonly
   return stated && faultKinds.filter((kind) => kind !== 'node' && stated.includes(kind));
 }
 
+/** Checks whether the design itself asks to survive the loss of nodes. Without that, `tolerates` has its default. */
+export function statesTolerance({ settings }: Pick<Cluster, 'settings'>): boolean {
+  return settings?.values.tolerates !== undefined || settings?.values.must_survive?.includes('node') === true;
+}
+
 /** Checks whether `must_survive` asks for the loss of an element other than a node. The witness can be a disk. */
 export function mustSurvive(
   cluster: Cluster,

@@ -164,6 +164,13 @@ export function shouldRun(group: Group): boolean {
   return (group.values.state ?? (group.values.priority === 'no_auto_start' ? 'offline' : 'online')) === 'online';
 }
 
+/** Checks whether a resource is meant to run at the start. A virtual machine outside a role only depends on its own state. */
+export function shouldStart(cluster: Cluster, resource: Resource): boolean {
+  if (isVirtualMachine(resource) && resource.values.state !== 'running') return false;
+  const group = cluster.groups.get(resource.group);
+  return group === undefined || shouldRun(group);
+}
+
 /**
  * Whether the placement policy selects nodes by number, and not by load. Some policies depend on whether the group has
  * preferred owners.

@@ -10,7 +10,8 @@ import { machinesOf } from './owners';
 /** Checks whether a node has a virtual switch. Nodes without a list are assumed to have all switches. */
 export function hasSwitch({ values }: DeclaredElements['node'], name: string): boolean {
   const switches = values.virtual_switches;
-  return switches === undefined || switches.some((one) => one.toLowerCase() === name.toLowerCase());
+  if (switches === undefined || switches.includes(name)) return true;
+  return switches.some((one) => one.toLowerCase() === name.toLowerCase());
 }
 
 /** Returns the networks that a virtual switch is on. */

@@ -4,10 +4,6 @@ import { isCabledNetwork, isRedundant, type Fault } from '../analysis/failures/f
 import type { UntestedFaults } from '../analysis/failures/outcome';
 import { machinesOffByPriority } from '../analysis/failures/services';
 import { triesRestarts } from '../analysis/questions/other-owners';
-import { undeclaredKinds } from '../analysis/tolerance/required';
-import { ignoredValues } from '../checks/ignored-values';
-import { startWarnings } from '../checks/start-warnings';
-import type { Finding } from '../language/declaration';
 import type { Cluster } from '../model/cluster';
 import { dataHoldersOf } from '../model/copies';
 import type { ClusterNode, Resource, VirtualMachine } from '../model/elements';
@@ -203,20 +199,9 @@ const treatments: Readonly<Record<keyof Assumptions, Treatment>> = {
 };
 
 interface AssumptionOptions {
-  /** For an answer whose headline does not name the ignored values. */
-  readonly showsIgnored?: boolean;
   /** The kinds of failures for which the answer looks for open questions. */
   readonly tried?: readonly FaultKind[];
   readonly withoutOwner?: readonly Named[];
-}
-
-/** The findings of the design list the others. */
-const maxIgnored = 5;
-
-export function ignoredValueAssumptions(cluster: Cluster): readonly Assumption[] {
-  return ignoredValues(cluster)
-    .slice(0, maxIgnored)
-    .map(({ text, message }) => ({ ...assumed(`'${text}' is ignored.`), advice: message }));
 }
 
 /** Names the virtual machines whose memory only counts as free because of their priority. */
@@ -248,15 +233,13 @@ export function designAssumptions(
   cluster: Cluster,
   kinds: readonly FaultKind[],
   maxFaults = Infinity,
-  { tried = [], withoutOwner = [], showsIgnored = false }: AssumptionOptions = {},
+  { tried = [], withoutOwner = [] }: AssumptionOptions = {},
 ): readonly Assumption[] {
   const found = assumptionsOf(cluster, kinds, maxFaults);
   const { sites, nodeWithoutVote } = found;
   const settings = { kind: 'cluster', name: cluster.name };
   const outside = (kind: string) => (names: string, choose: (one: string, many: string) => string) =>
     `${names} ${choose('has', 'have')} no ${kind}, so no failure of a ${kind} affects ${choose('it', 'them')}.`;
-  const [warning, ...otherWarnings] = startWarnings(cluster);
-  const more = otherWarnings.length > 0 ? ` and ${otherWarnings.length} more` : '';
   const sentences: Readonly<Record<keyof Assumptions, readonly Assumption[]>> = {
     changingSubnet: inOtherSubnet(cluster, found.changingSubnet),
     removesByNumber: found.removesByNumber
@@ -397,11 +380,7 @@ export function designAssumptions(
   // The cast is safe, because the table has exactly these keys.
   const fields = Object.keys(treatments) as (keyof Assumptions)[];
   return [
-    ...ignoredValueAssumptions(cluster).map((ignored) => (showsIgnored ? shown(ignored) : ignored)),
     ...notStartedAssumptions(cluster),
-    ...(warning ? [assumed(`Roles count as able to start despite this warning${more}: ${warning.message}`)] : []).map(
-      shown,
-    ),
     ...fields.flatMap((field) => (isShown(treatments[field]) ? sentences[field].map(shown) : sentences[field])),
     ...about(
       kinds.includes('link') ? evenlyDividedLinks(cluster) : [],
@@ -472,15 +451,6 @@ export function redundantData(cluster: Cluster, faults: readonly Fault[]): reado
   ];
 }
 
-/** Says that a design has errors. The simulation runs it as it is written, even if it cannot be built. */
-export function describeErrors(findings: readonly Finding[]): readonly string[] {
-  const codes = findings.filter(({ severity }) => severity === 'error').map(({ code }) => code);
-  if (codes.length === 0) return [];
-  return [
-    `The design has ${formatCount(codes.length, 'error')} (${formatSome(distinct(codes))}), so the cluster may not work as simulated. Run hacluster check.`,
-  ];
-}
-
 /** Names the networks among these failures whose cabling is not declared, and may be redundant. */
 export function wholeNetworks(cluster: Cluster, faults: readonly Fault[]): readonly Assumption[] {
   return about(
@@ -498,12 +468,6 @@ export const kindsOfPlaces: readonly FaultKind[] = [...locationKinds, 'link'];
 export function skippedKinds(kinds: readonly FaultKind[], why: string): readonly Assumption[] {
   const names = formatList(kinds.map((kind) => elementKinds[kind].plural));
   return kinds.length === 0 ? [] : [leftOut(`Failures of ${names} are left out: ${why}.`)];
-}
-
-/** Names those of some kinds of failures that were asked for, but that the design has no element for. */
-export function undeclaredFailures(cluster: Cluster, kinds: readonly FaultKind[]): readonly Assumption[] {
-  const undeclared = formatList(undeclaredKinds(cluster, kinds), 'or');
-  return undeclared === '' ? [] : [leftOut(`The design declares no ${undeclared}, so that loss is not tested.`)];
 }
 
 /** Returns an assumption as a line of a report or a terminal. */

@@ -3,6 +3,7 @@ import type { Availability } from '../analysis/availability/availability';
 import type { DowntimeContribution } from '../analysis/availability/contributions';
 import type { ExpectedDowntime } from '../analysis/availability/downtime';
 import { partialLossesAmong } from '../analysis/availability/partial-losses';
+import { neverAvailable, untestedRatedFaults, judgeAvailability } from '../analysis/availability/verdict';
 import { availabilityAssumptions, elementToRate, ratedFaults } from '../analysis/recovery/rates';
 import { faultsKey, type Fault } from '../analysis/failures/faults';
 import { servicesOf } from '../analysis/failures/services';
@@ -14,16 +15,15 @@ import { elementKinds } from '../model/kinds';
 import { reactionTimeOf } from '../model/tiers';
 import type { Assumption } from '../protocol/assumptions';
 import type { AvailabilityView, DowntimeCause, DowntimeRow, MissingRate } from '../protocol/availability';
-import type { VerdictView } from '../protocol/pages';
 import type { QuestionView } from '../protocol/questions';
 import type { Subject } from '../run/trace';
 import { distinct, groupBy, present, sumBy } from '../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, formatSome, paragraph, withArticle } from '../util/text';
 import { assumed, assumptionLines, designAssumptions, skippedKinds, untestedFailures } from './assumptions';
-import { namingIgnoredValues } from './ignored-values';
-import { noServicesVerdict } from './no-services';
-import { answer, markOfState, table, type Part, type Printout } from './printout';
+import { describeNothingToLose } from './no-services';
+import { table, type Part, type Printout } from './printout';
 import { questionLines } from './questions/verdict';
+import { verdictView, verdictLines, otherDoubtLines, type VerdictWords, type StatedVerdict } from './stated-verdict';
 import { formatFault } from './verdict';
 
 const { year_ms, mttr_ms } = availabilityAssumptions;
@@ -181,15 +181,12 @@ function describeUncounted(cluster: Cluster, { notCounted }: Availability): stri
 }
 
 /** Returns the headline of an estimate, from the subject that is down longest, and the sentence below it. */
-function availabilityVerdict(cluster: Cluster, availability: Availability): VerdictView {
-  const { subjects, rated, notCounted, untested } = availability;
+function describeEstimate(cluster: Cluster, availability: Availability): VerdictWords {
+  const { subjects, rated, notCounted } = availability;
   const longest_ms = subjects.reduce((longest, { downtime_ms }) => Math.max(longest, downtime_ms), 0);
-  if (subjects.length === 0) return noServicesVerdict(cluster);
-  const never = subjects.filter(({ contributions }) => contributions.some(({ faults }) => faults.length === 0));
-  if (never.length > 0) {
-    const title = describeState('atRest', formatSome(never.map(({ subject }) => subject.name)), never.length);
-    return { state: 'failed', title, detail: '' };
-  }
+  if (subjects.length === 0) return describeNothingToLose(cluster);
+  const never = neverAvailable(availability);
+  if (never.length > 0) return { headline: describeState('atRest', formatSome(never), never.length), sentence: '' };
   const points = formatSome(
     notCounted.map(({ fault }) => formatFailed(fault)),
     maxShown.points,
@@ -200,10 +197,9 @@ function availabilityVerdict(cluster: Cluster, availability: Availability): Verd
       'Nothing has a failure rate yet.',
       points !== '' && `${beginning(notCounted, points)} ${are} of failure.`,
     );
-    return { state: points ? 'pending' : 'information', title: 'The downtime is not known', detail };
+    return { headline: 'The downtime is not known', sentence: detail };
   }
-  const keys = new Set(rated.map((fault) => faultsKey([fault])));
-  const open = untested.flatMap(({ faults }) => (keys.has(faultsKey(faults)) ? faults.map(formatFailed) : []));
+  const open = untestedRatedFaults(availability).map(formatFailed);
   const figure = longest_ms === 0 ? 'No downtime is expected' : `Down about ${formatDowntime(longest_ms)} a year`;
   const gap = points ? `, not counting ${points}` : open.length > 0 ? ', as far as it is tested' : '';
   const detail = paragraph(
@@ -211,10 +207,17 @@ function availabilityVerdict(cluster: Cluster, availability: Availability): Verd
     open.length > 0 && `The loss of ${formatSome(open)} is not tested.`,
   );
   return {
-    state: gap ? 'pending' : 'information',
-    title: figure + gap,
-    detail: detail || `An estimate from the failure rates of ${formatByKind(rated)}.`,
+    headline: figure + gap,
+    sentence: detail || `An estimate from the failure rates of ${formatByKind(rated)}.`,
   };
+}
+
+export function availabilityVerdict(
+  cluster: Cluster,
+  availability: Availability,
+  questions: readonly QuestionView[] = [],
+): StatedVerdict {
+  return { ...judgeAvailability(cluster, availability, questions), ...describeEstimate(cluster, availability) };
 }
 
 /** Returns `3 nodes and storage SAN`. */
@@ -284,7 +287,7 @@ export function availabilityView(
       ? []
       : [...groupBy(subjects, ({ subject }) => subject.kind === 'application').values()].map(downtimeRows);
   return {
-    verdict: namingIgnoredValues(cluster, availabilityVerdict(cluster, availability)),
+    verdict: verdictView(availabilityVerdict(cluster, availability, questions)),
     questions,
     missing: subjects.length === 0 ? [] : missingRates(cluster, availability),
     rows: tables.flatMap((rows) => rows.slice(0, maxShown.rows)),
@@ -307,23 +310,19 @@ function downtimeTable(rows: readonly DowntimeRow[]): Part {
 }
 
 /** Formats an estimate for a terminal. */
-export function availabilityText({
-  verdict,
-  questions = [],
-  missing,
-  rows,
-  note,
-  assumptions,
-}: AvailabilityView): Printout {
+export function availabilityText(
+  verdict: StatedVerdict,
+  { questions = [], missing, rows, note, assumptions }: AvailabilityView,
+): Printout {
   const kinds = formatList(missing.map(({ kind }) => kind));
   const example = missing[0]?.kind === 'node' ? 'mtbf = 730d  mttr = 4h' : 'mtbf = 3650d  mttr = 1d';
   return [
-    answer(markOfState(verdict.state), `${verdict.title}.`),
-    ...(verdict.detail ? [verdict.detail] : []),
+    ...verdictLines(verdict),
     ...(kinds ? [`Add rates to the ${kinds} blocks, such as ${example}.`] : []),
     ...questionLines(questions),
     ...(rows.length > 0 ? ['', downtimeTable(rows)] : []),
     ...(note ? [note] : []),
+    ...otherDoubtLines(verdict),
     ...assumptionLines(assumptions),
   ];
 }

@@ -6,25 +6,26 @@ import { FailureSimulator } from '../analysis/failures/simulator';
 import { describeDown } from '../analysis/failures/wording';
 import type { Progress } from '../analysis/progress';
 import { verificationQuestions } from '../analysis/questions/survival';
+import { judgeRealCluster, type RealState } from '../analysis/tolerance/real-cluster';
 import { verifyRequired } from '../analysis/tolerance/required';
-import type { Verification } from '../analysis/tolerance/verify';
+import type { VerifiedFailures } from '../analysis/tolerance/verdict';
+import type { UnreadFact } from '../analysis/verdict/evidence';
 import type { Comparison, SettingDifference } from '../interchange/compare';
 import type { CollectedCluster } from '../interchange/compare/collected';
 import { isSystemVolume } from '../interchange/import/cluster/disks';
 import type { ClusterHealth } from '../interchange/import/cluster/health';
-import { describeProblems, type Problem } from '../interchange/import/cluster/problems';
+import { describeProblems, isDamage, type Problem } from '../interchange/import/cluster/problems';
 import { describeRestriction, restrictedSettings } from '../interchange/import/cluster/restrictions';
 import { describeRefusedHop } from '../interchange/import/cluster/second-hop';
 import type { Cluster } from '../model/cluster';
 import { bytesPerMb, formatMemory } from '../model/memory';
 import { networksOfSwitch } from '../model/virtual-switches';
 import type { Assumption } from '../protocol/assumptions';
-import type { PageVerdictView } from '../protocol/pages';
-import type { QuestionView } from '../protocol/questions';
 import { distinct, groupBy } from '../util/arrays';
 import { capitalised, formatCount, formatSome, paragraph } from '../util/text';
 import { assumed, leftOut, shown } from './assumptions';
 import { questionViews } from './questions/view';
+import type { StatedVerdict } from './stated-verdict';
 import { verificationVerdict } from './tolerance/text';
 
 /** Drives are counted, because a node that is down takes many with it. */
@@ -154,39 +155,29 @@ function hasStoppedAll({ cluster, design }: CollectedCluster): boolean {
   return hasRoles && servicesOf(cluster).length === 0;
 }
 
-function failureVerdict(
-  collected: CollectedCluster,
-  verification: Verification | undefined,
-  questions: readonly QuestionView[],
-): Omit<PageVerdictView, 'detail'> {
+function describeCollected(collected: CollectedCluster, verified: VerifiedFailures | undefined): string {
   const { cluster, health, withoutMemory } = collected;
   const { name } = cluster;
-  if (!verification)
-    return {
-      state: 'failed',
-      title: `${name} cannot be verified: the memory of ${formatSome(withoutMemory)} is unknown`,
-    };
-  const verdict = verificationVerdict(cluster, verification, questions);
+  const outages = health.problems.filter(({ isOutage }) => isOutage);
+  if (outages.length > 0) return `${name} has an outage: ${formatProblems(outages)}`;
+  if (!verified) return `${name} cannot be verified: the memory of ${formatSome(withoutMemory)} is unknown`;
+  const { verification } = verified;
+  const { result, predicate, notSurvived } = verificationVerdict(cluster, verified);
   const problems = formatProblems(health.problems);
   const [first] = verification.counterexamples;
   if (first) {
     const cause = describeCause(collected, first, verification.counterexamples);
-    const predicate = verdict.notSurvived ? `would not survive ${verdict.notSurvived}` : 'is not fully online';
-    return { state: 'failed', title: `${name} ${predicate}: ${cause}` };
+    return `${name} ${notSurvived ? `would not survive ${notSurvived}` : 'is not fully online'}: ${cause}`;
   }
   const withProblems = (unknown: readonly string[]): string =>
     [problems, formatUnknown(unknown)].filter(Boolean).join(', and ');
-  if (health.essentialUnknown.length > 0)
-    return { state: 'failed', title: `${name} cannot be verified: ${withProblems(health.essentialUnknown)}` };
-  if (hasStoppedAll(collected))
-    return { state: 'failed', title: `${name} runs none of its roles${problems && `: ${problems}`}` };
+  if (health.essentialUnknown.length > 0) return `${name} cannot be verified: ${withProblems(health.essentialUnknown)}`;
+  if (hasStoppedAll(collected)) return `${name} runs none of its roles${problems && `: ${problems}`}`;
+  const ofFailures = verification.checked > 0 ? predicate : 'was not tested against any failure';
+  const damage = health.problems.filter(isDamage);
+  if (damage.length > 0) return `${name} is damaged: ${formatProblems(damage)}. It ${ofFailures}`;
   const caveats = withProblems(health.unknown);
-  const isTested = verification.checked > 0;
-  const predicate = isTested ? verdict.predicate : 'was not tested against any failure';
-  const joint = verificationVerdict(cluster, verification, []).mark === 'green' ? ', but ' : '. Also, ';
-  const title = `${name} ${predicate}${caveats && joint + caveats}`;
-  if (isTested && verdict.mark === 'red') return { state: 'failed', title };
-  return { state: isTested && verdict.mark === 'green' && caveats === '' ? 'online' : 'pending', title };
+  return `${name} ${ofFailures}${caveats && (result === 'holds' ? ', but ' : '. Also, ') + caveats}`;
 }
 
 const day_ms = 86_400_000;
@@ -200,42 +191,53 @@ export function describeAge({ collectedAt = '' }: CollectedCluster, now_ms: numb
   return days >= oldAge_days ? `The file is ${formatCount(days, 'day')} old, so the cluster may have changed.` : '';
 }
 
-/** Says what fails `--strict` beside the simulation; undefined if nothing does. */
-export function describeStrictFailure({ problems, unknown, unreadable }: ClusterHealth): string | undefined {
-  const failing = problems.filter(({ failsStrict }) => failsStrict);
-  if (failing.length > 0) return formatProblems(failing);
-  const gap = unknown.find((what) => !unreadable.includes(what));
-  return gap && `${gap} is unknown`;
+function unknownFacts({ health, withoutMemory }: CollectedCluster): readonly UnreadFact[] {
+  const essential = [...health.essentialUnknown, ...withoutMemory.map((name) => `the memory of ${name}`)];
+  return distinct([...essential, ...health.unknown]).map((what) => ({
+    what,
+    isEssential: essential.includes(what),
+    isReadable: !health.unreadable.includes(what),
+  }));
 }
 
-/** `verification` is undefined if failures cannot be simulated. An outage comes before all else. */
+function realStateOf(collected: CollectedCluster, now_ms: number): RealState {
+  const { problems } = collected.health;
+  const failingStrict = problems.filter(({ failsStrict }) => failsStrict);
+  return {
+    isDamaged: problems.some(isDamage) || hasStoppedAll(collected),
+    needsAttention: formatProblems(problems) !== '' || describeAge(collected, now_ms) !== '',
+    strictFailure: failingStrict.length > 0 ? formatProblems(failingStrict) : undefined,
+    unknown: unknownFacts(collected),
+  };
+}
+
+/** `verified` is undefined if failures cannot be simulated. An outage comes before all else. */
 export function collectedVerdict(
   collected: CollectedCluster,
-  verification: Verification | undefined,
-  questions: readonly QuestionView[],
+  verified: VerifiedFailures | undefined,
   now_ms: number,
-): PageVerdictView {
+): StatedVerdict {
   const { cluster, health, collectedAt } = collected;
-  const outages = health.problems.filter(({ isOutage }) => isOutage);
   const time = /^([\d-]{10})T(\d\d:\d\d)[\d:.]*Z$/.exec(collectedAt ?? '');
-  const age = describeAge(collected, now_ms);
   const hop = health.refusedHops.length > 0 ? describeRefusedHop(formatSome(health.refusedHops)) : '';
-  const detail = paragraph(hop, time ? `Collected on ${time.slice(1).join(' at ')} UTC.` : '', age);
-  if (outages.length > 0)
-    return { state: 'failed', title: `${cluster.name} has an outage: ${formatProblems(outages)}`, detail };
-  const { state, title } = failureVerdict(collected, verification, questions);
-  return { state: state === 'online' && age !== '' ? 'pending' : state, title, detail };
+  const collection = time ? `Collected on ${time.slice(1).join(' at ')} UTC.` : '';
+  return {
+    ...judgeRealCluster(cluster, realStateOf(collected, now_ms), verified),
+    headline: describeCollected(collected, verified),
+    sentence: paragraph(hop, collection, describeAge(collected, now_ms)),
+    saidDoubts: ['not_verifiable', 'unknown', 'not_tested'],
+  };
 }
 
 /** Returns the verdict with which an import begins. It is that of `verify` without options. */
 export function* currentVerdict(
   collected: CollectedCluster,
   now_ms: number,
-): Generator<Progress, PageVerdictView, undefined> {
+): Generator<Progress, StatedVerdict, undefined> {
   const { cluster, withoutMemory } = collected;
-  if (withoutMemory.length > 0) return collectedVerdict(collected, undefined, [], now_ms);
+  if (withoutMemory.length > 0) return collectedVerdict(collected, undefined, now_ms);
   const request = { failures: undefined, kinds: undefined, ordered: false };
   const verification = yield* verifyRequired(new FailureSimulator(cluster), request);
   const questions = questionViews(cluster, yield* verificationQuestions(cluster, verification));
-  return collectedVerdict(collected, verification, questions, now_ms);
+  return collectedVerdict(collected, { verification, questions }, now_ms);
 }

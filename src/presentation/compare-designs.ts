@@ -1,4 +1,11 @@
 /** The comparison of two designs in words: which is less safe, and why. */
+import {
+  lostByBoth,
+  onlySideMeetingTargets,
+  failsInBoth,
+  judgeDesigns,
+  isKnownToBeSafer,
+} from '../analysis/changes/verdict';
 import { faultsKey } from '../analysis/failures/faults';
 import { isFatal, type Outcome } from '../analysis/failures/outcome';
 import {
@@ -13,7 +20,6 @@ import {
 } from '../analysis/failures/wording';
 import { formatHolders } from '../analysis/targets/wording';
 import {
-  doesHarm,
   harmedInAny,
   otherSide,
   type DifferentInterruption,
@@ -25,14 +31,15 @@ import {
 } from '../analysis/changes/safer';
 import type { KindVerdict, Safety } from '../analysis/changes/safety';
 import type { UnstatedNeed } from '../analysis/changes/unstated-needs';
-import { ignoredValues } from '../checks/ignored-values';
+import type { AskedQuestion } from '../analysis/verdict/evidence';
 import { formatRounded } from '../model/duration';
 import type { EffectsView } from '../protocol/effect-lines';
-import type { PageVerdictView } from '../protocol/interchange';
 import { distinct } from '../util/arrays';
 import { capitalised, formatList, formatSome, withArticle } from '../util/text';
+import { formatAnyFailure } from './changes/line';
 import { describeCrash, describeCrashOutage, formatProvider } from './changes/protections';
 import type { SideNames } from './compare';
+import type { VerdictWords, StatedVerdict } from './stated-verdict';
 import { describeLoss } from './tolerance/design-verdict';
 import { pluralOfKind } from './tolerance/verdict';
 import { describeUnprotected, formatFault } from './verdict';
@@ -55,18 +62,19 @@ export function atStart(name: string): string {
 }
 
 /** Returns `any one node`, `any two nodes` or `the loss of the witness`. */
-export function formatKind({ kind, count }: KindVerdict): string {
-  return kind === 'witness' ? 'the loss of the witness' : formatAny([kind], count);
+export function formatKind({ cluster }: Safety, { kind, count }: KindVerdict): string {
+  if (count > 1) return formatAny([kind], count);
+  return `${kind === 'witness' ? 'the loss of ' : ''}${formatAnyFailure(cluster, kind)}`;
 }
 
 /** Returns the verdict on a kind as `verify` words it, to follow the name of the design. */
-function describeKind(verdict: KindVerdict): string {
+function describeKind(design: Safety, verdict: KindVerdict): string {
   const { kind, count, result, failures } = verdict;
   if (result === 'none') return `needs no ${kind}`;
   if (result === 'undeclared') return `declares no ${pluralOfKind(kind)}`;
   if (result === 'not_tested') return `has ${pluralOfKind(kind)} whose failure is not tested`;
   if (result === 'survived')
-    return `survives ${formatKind(verdict)}${describeUnprotected(harmedInAny('unprotected', failures), 'VM')}`;
+    return `survives ${formatKind(design, verdict)}${describeUnprotected(harmedInAny('unprotected', failures), 'VM')}`;
   const fatal = failures.filter(isFatal);
   const loss =
     fatal.length > 0
@@ -136,10 +144,10 @@ export function describeWeakness(weakness: Weakness, comparison: SafetyCompariso
   const { own, other, excess } = weakness;
   if (own.result === 'undeclared' && other.result === 'not_survived')
     return [
-      { does: describeKind(own) },
-      { within: `an administrator can recover from the loss of ${formatKind(other)}` },
+      { does: describeKind(mine, own) },
+      { within: `an administrator can recover from the loss of ${formatKind(theirs, other)}` },
     ];
-  if (!excess) return [{ does: describeKind(own) }, { does: describeKind(other) }];
+  if (!excess) return [{ does: describeKind(mine, own) }, { does: describeKind(theirs, other) }];
   const lossIn = ([only, second]: readonly Outcome[]): string =>
     only && !second ? formatList(only.faults.map(formatFailed)) : `one ${own.kind} or another`;
   const isSameLoss = keyOf(excess.own) === keyOf(excess.other) || excess.own.length > 1;
@@ -153,47 +161,40 @@ export function describeWeakness(weakness: Weakness, comparison: SafetyCompariso
   ];
 }
 
-/** Two designs that are equally bad are not green. The detail has no full stop. */
-function equalVerdict({ a, b, differsOnlyInPlacement }: SafetyComparison): PageVerdictView {
+/** The sentence has no full stop. */
+function describeEqual(comparison: SafetyComparison): VerdictWords {
+  const { a, b, differsOnlyInPlacement } = comparison;
   const { down } = a.single.atRest;
   if (down.length > 0)
     return {
-      state: 'failed',
-      title: 'Neither design runs even without a failure',
-      detail: `In each, ${describeState('down', formatServiceCount(down, 'VM'), down.length)}`,
+      headline: 'Neither design runs even without a failure',
+      sentence: `In each, ${describeState('down', formatServiceCount(down, 'VM'), down.length)}`,
     };
   const most = Math.max(...a.verdicts.map(({ count }) => count));
-  const title = `Neither design is safer against single failures${most > 1 ? ` or the loss of ${formatAny(['node'], most)}` : ''}`;
-  const lostByBoth = a.verdicts.filter(
-    ({ result }, index) => result === 'not_survived' && b.verdicts[index]?.result === result,
-  );
-  const nodes = lostByBoth.find(({ kind }) => kind === 'node');
+  const headline = `Neither design is safer against single failures${most > 1 ? ` or the loss of ${formatAny(['node'], most)}` : ''}`;
+  const lostKinds = lostByBoth(comparison);
+  const nodes = lostKinds.find(({ kind }) => kind === 'node');
   if (nodes)
     return {
-      state: 'failed',
-      title,
-      detail: `Neither survives ${formatKind(nodes)}${differsOnlyInPlacement ? ', and they differ only in where the roles are placed' : ''}`,
+      headline,
+      sentence: `Neither survives ${formatKind(a, nodes)}${differsOnlyInPlacement ? ', and they differ only in where the roles are placed' : ''}`,
     };
   const [node] = a.verdicts;
   if (node?.result !== 'survived' || b.verdicts[0]?.result !== 'survived')
-    return { state: 'pending', title, detail: 'Node failures are not tested in both' };
+    return { headline, sentence: 'Node failures are not tested in both' };
   const isProtected = a.unprotected.length + b.unprotected.length === 0;
   const both = `Both survive any one node${isProtected ? '' : ', except for what is not protected'}`;
   // A disk fails with its storage, which is the better name for it.
-  const lost = lostByBoth.find(({ kind }) => kind !== 'disk') ?? lostByBoth[0];
+  const lost = lostKinds.find(({ kind }) => kind !== 'disk') ?? lostKinds[0];
   if (lost)
     return {
-      state: 'pending',
-      title,
-      detail: `${both}, but in each, ${withArticle(lost.kind)} is a single point of failure`,
+      headline,
+      sentence: `${both}, but neither survives the loss of ${withArticle(lost.kind)}`,
     };
   const all = [...a.verdicts, ...b.verdicts];
   const open = all.find(({ result }) => result === 'not_survived' || result === 'not_tested');
-  if (open)
-    return { state: 'pending', title, detail: `${both}, but their ${pluralOfKind(open.kind)} are not tested in both` };
-  const ignoresValues = [a, b].some(({ cluster }) => ignoredValues(cluster).length > 0);
-  const isClean = isProtected && !ignoresValues && !all.some((one) => one.failures.some(doesHarm));
-  return { state: isClean ? 'online' : 'pending', title, detail: both };
+  if (open) return { headline, sentence: `${both}, but their ${pluralOfKind(open.kind)} are not tested in both` };
+  return { headline, sentence: both };
 }
 
 /** Returns `ERP is interrupted for 5 min 54 s in B, for at most 39 s in A`. */
@@ -210,36 +211,30 @@ function describeLonger(
 }
 
 /** Equally safe designs can still differ in downtime, data or requirements. */
-function verdictOfEffects(equal: PageVerdictView, { a, b }: SideNames, effects?: EffectsView): PageVerdictView {
+function describeEffects(equal: VerdictWords, { a, b }: SideNames, effects?: EffectsView): VerdictWords {
   const { worse = [], better = [] } = effects ?? {};
-  const detail = `${equal.detail}.`;
-  if (worse.length + better.length === 0) return { ...equal, detail };
-  const state = equal.state === 'failed' ? 'failed' : 'pending';
-  if (worse.length > 0 && better.length > 0) return { state, title: 'Each design is better in something', detail };
-  return { state, title: `Something is ${worse.length > 0 ? 'worse' : 'better'} in ${b} than in ${a}`, detail };
+  const sentence = `${equal.sentence}.`;
+  if (worse.length + better.length === 0) return { ...equal, sentence };
+  if (worse.length > 0 && better.length > 0) return { headline: 'Each design is better in something', sentence };
+  return { headline: `Something is ${worse.length > 0 ? 'worse' : 'better'} in ${b} than in ${a}`, sentence };
 }
 
-/** The verdict if neither design is safer. A much longer interruption is still a difference, and never green. */
-function verdictWithoutWeakness(
-  comparison: SafetyComparison,
-  names: SideNames,
-  effects?: EffectsView,
-): PageVerdictView {
-  const equal = equalVerdict(comparison);
+/** If neither design is safer, a much longer interruption is still a difference. */
+function describeWithoutWeakness(comparison: SafetyComparison, names: SideNames, effects?: EffectsView): VerdictWords {
+  const equal = describeEqual(comparison);
   const { interruptions, targets } = comparison;
-  const [meeting, other] = (['a', 'b'] as const).filter((side) => targets?.[side]?.status === 'met');
-  const missing = meeting && !other ? targets?.[otherSide[meeting]] : undefined;
+  const meeting = onlySideMeetingTargets(comparison);
+  const missing = meeting && targets?.[otherSide[meeting]];
   if (meeting && missing)
     return {
-      state: missing.status === 'unknown' && equal.state !== 'failed' ? 'pending' : 'failed',
-      title: `Only ${names[meeting]} ${missing.status === 'unknown' ? 'is known to meet' : 'meets'} its targets`,
-      detail: `${equal.detail}.`,
+      headline: `Only ${names[meeting]} ${missing.status === 'unknown' ? 'is known to meet' : 'meets'} its targets`,
+      sentence: `${equal.sentence}.`,
     };
   const [first] = interruptions;
-  if (!first) return verdictOfEffects(equal, names, effects);
+  if (!first) return describeEffects(equal, names, effects);
   const opposite = interruptions.find(({ side }) => side !== first.side);
   const services = distinct(interruptions.map(({ service }) => service));
-  const isFailed = equal.state === 'failed';
+  const isFailed = failsInBoth(comparison);
   const who = formatServiceNames(services, 2);
   const effect = interruptions.every(({ outage_ms }) => outage_ms === Infinity)
     ? `leaves ${who} down after more failures`
@@ -248,9 +243,8 @@ function verdictWithoutWeakness(
     (one) => `if ${formatFault(one.fault)} fails, ${describeLonger(one, names)}`,
   );
   return {
-    state: isFailed || first.outage_ms === Infinity ? 'failed' : 'pending',
-    title: opposite ? 'Each design interrupts something much longer' : `${atStart(names[first.side])} ${effect}`,
-    detail: `${capitalised([...(isFailed ? [equal.detail] : []), ...clauses].join('; '))}.`,
+    headline: opposite ? 'Each design interrupts something much longer' : `${atStart(names[first.side])} ${effect}`,
+    sentence: `${capitalised([...(isFailed ? [equal.sentence] : []), ...clauses].join('; '))}.`,
   };
 }
 
@@ -266,35 +260,44 @@ function describeOmission(omission: Omission): string {
   return `${omission.role.name} has no ${needNames[omission.kind]} ${omission.name} there`;
 }
 
-function unknownVerdict(detail: string): PageVerdictView {
-  return { state: 'pending', title: 'It is not known which design is safer', detail };
+function describeUnknown(sentence: string): VerdictWords {
+  return { headline: 'It is not known which design is safer', sentence };
 }
 
 /** Returns the headline, which names the design that is less safe, and one sentence with the reason. */
-export function designsVerdict(comparison: SafetyComparison, names: SideNames, effects?: EffectsView): PageVerdictView {
+function describeDesigns(comparison: SafetyComparison, names: SideNames, effects?: EffectsView): VerdictWords {
   const { safer, weaknesses, assumingDomain, unstated } = comparison;
   const [first] = weaknesses;
   if (unstated)
-    return unknownVerdict(
+    return describeUnknown(
       `${atStart(names[unstated.side])} may only look better because ${describeOmission(unstated)}.`,
     );
   if (!first && assumingDomain)
-    return unknownVerdict(
+    return describeUnknown(
       `${atStart(names[assumingDomain])} declares no domain controllers, so their loss is not tested there.`,
     );
-  if (!first) return verdictWithoutWeakness(comparison, names, effects);
+  if (!first) return describeWithoutWeakness(comparison, names, effects);
   const [worse, better] = [names[first.side], names[otherSide[first.side]]];
   if (safer) {
     const [own, other] = describeWeakness(first, comparison);
     return {
-      state: first.isKnown ? 'failed' : 'pending',
-      title: `${atStart(worse)} ${first.isKnown ? 'is' : 'may be'} less safe than ${better}`,
-      detail: `${capitalised(formatClause(own, 'it'))}; ${formatClause(other, better)}.`,
+      headline: `${atStart(worse)} ${isKnownToBeSafer(comparison) ? 'is' : 'may be'} less safe than ${better}`,
+      sentence: `${capitalised(formatClause(own, 'it'))}; ${formatClause(other, better)}.`,
     };
   }
   const clauses = (['a', 'b'] as const).flatMap((side) => {
     const weakness = weaknesses.find((one) => one.side === side);
     return weakness ? formatClause(describeWeakness(weakness, comparison)[0], names[side], side === 'a') : [];
   });
-  return { state: 'pending', title: 'Each design is safer in something', detail: `${clauses.join('; ')}.` };
+  return { headline: 'Each design is safer in something', sentence: `${clauses.join('; ')}.` };
+}
+
+export function designsVerdict(
+  comparison: SafetyComparison,
+  names: SideNames,
+  effects?: EffectsView,
+  questions: readonly AskedQuestion[] = [],
+): StatedVerdict {
+  const hasEffects = effects !== undefined && effects.worse.length + effects.better.length > 0;
+  return { ...judgeDesigns(comparison, names, hasEffects, questions), ...describeDesigns(comparison, names, effects) };
 }

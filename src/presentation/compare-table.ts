@@ -1,17 +1,18 @@
 /** The comparison of two designs below its headline: their verdicts side by side, and the effects of their differences. */
 import { licensedCores } from '../analysis/capacity/purchase';
 import { findEffects } from '../analysis/changes/effects';
-import { lostApplications, worstApplicationCases, worstOutcome } from '../analysis/failures/outcome';
+import { isRedundant } from '../analysis/failures/faults';
+import { isFatal, lostApplications, worstApplicationCases, worstOutcome } from '../analysis/failures/outcome';
 import { formatServiceNames, outcomeCell } from '../analysis/failures/wording';
 import { type FailureGrid, failureGridOf, gridWithoutPatchNight } from '../analysis/grid/grid';
 import { maxMachinesOfPatchNight } from '../analysis/grid/patch-night';
 import type { Work } from '../analysis/progress';
-import { worstStatus } from '../analysis/recovery/option';
 import type { TargetsVerdict } from '../analysis/targets/targets';
 import { doesHarm, harmedInAny, type SafetyComparison, type Side } from '../analysis/changes/safer';
 import { mainKinds, type KindVerdict, type Safety } from '../analysis/changes/safety';
-import { singlePointsAmong } from '../analysis/tolerance/single-faults';
-import { errorFindings } from '../checks/check';
+import { leavesOutNetwork } from '../analysis/changes/same-failures';
+import { isLeftOut, singlePointsAmong } from '../analysis/tolerance/single-faults';
+import { gravestResult } from '../analysis/verdict/evidence';
 import type { Cluster } from '../model/cluster';
 import type { Design } from '../model/design';
 import { bytesPerMb, formatMemory } from '../model/memory';
@@ -23,12 +24,13 @@ import type { GridView } from '../protocol/grid';
 import type { ComparedCell, ComparedRow, DesignsView } from '../protocol/interchange';
 import { present, groupBy, sumBy } from '../util/arrays';
 import { capitalised, formatCount, formatNumber } from '../util/text';
-import { designAssumptions, untestedFailures, wholeNetworks, leftOut } from './assumptions';
+import { designAssumptions, redundantData, untestedFailures, wholeNetworks, leftOut } from './assumptions';
 import { presentEffects } from './changes/effects';
 import type { SideNames } from './compare';
 import { formatKind } from './compare-designs';
 import { changedGridView } from './grid/view';
-import { describeDesignErrors, statusWith, verdictOnTargets } from './targets/verdict';
+import { stateOfCell } from './stated-verdict';
+import { verdictOnTargets } from './targets/verdict';
 import { pluralOfKind } from './tolerance/verdict';
 import { faultName } from './verdict';
 
@@ -36,47 +38,48 @@ function plainCell(text: string): ComparedCell {
   return { state: null, text };
 }
 
-/** Returns the comparison in which a design with errors is not known to meet its targets. */
-export function withErrorsOfDesigns(comparison: SafetyComparison, [a, b]: readonly Design[]): SafetyComparison {
-  const { targets } = comparison;
-  const judge = (found?: TargetsVerdict, design?: Design): TargetsVerdict | undefined =>
-    found && design
-      ? { ...found, status: statusWith(found.status, describeDesignErrors(errorFindings(design))) }
-      : found;
-  return targets ? { ...comparison, targets: { a: judge(targets.a, a), b: judge(targets.b, b) } } : comparison;
-}
-
-function targetsCell(found: TargetsVerdict | undefined): ComparedCell {
+function targetsCell({ design }: Safety, found: TargetsVerdict | undefined): ComparedCell {
   if (!found) return plainCell('none declared');
-  const states = { unrecoverable: 'failed', missed: 'failed', unknown: 'pending', met: 'online' } as const;
-  const isAsSimulated = found.status === worstStatus(found.results.map(({ status }) => status));
-  const text = isAsSimulated ? verdictOnTargets(found).headline : 'not known: the design has errors';
-  return { state: states[found.status], text };
+  const { result, headline } = verdictOnTargets(design, found);
+  return { state: stateOfCell(design, result), text: headline };
 }
 
-function verdictCell(verdict: KindVerdict): ComparedCell {
+/** Checks whether a kind is only not survived where data in several places is lost as a whole. */
+function onlyFailsWithAllCopies({ cluster }: Safety, { failures }: KindVerdict): boolean {
+  const fatal = failures.filter(isFatal).flatMap(({ faults }) => faults);
+  return fatal.length > 0 && fatal.every((fault) => isRedundant(cluster, fault));
+}
+
+function verdictCell(safety: Safety, verdict: KindVerdict): ComparedCell {
+  const { design } = safety;
   const { result, count, failures } = verdict;
   if (result === 'none') return plainCell('needs none');
   if (result === 'undeclared') return { state: 'unknown', text: 'none declared' };
   if (result === 'cabled') return plainCell('see switches and adapters');
-  if (result === 'not_tested') return { state: 'unknown', text: 'not tested' };
+  if (result === 'not_tested' || result === 'redundant') return { state: 'unknown', text: 'not tested' };
   if (count > 1)
-    return result === 'survived' ? { state: 'online', text: 'survived' } : { state: 'failed', text: 'not survived' };
+    return result === 'survived'
+      ? { state: stateOfCell(design, 'holds'), text: 'survived' }
+      : { state: 'failed', text: 'not survived' };
   const worst = worstOutcome(failures);
-  if (!worst) return { state: 'online', text: 'no outage' };
+  if (!worst) return { state: 'unknown', text: 'not tested' };
   if (result === 'survived') {
     const applications = [...worstApplicationCases(failures).values()];
     const text = outcomeCell({ ...worst, applications, unprotected: harmedInAny('unprotected', failures) });
-    return { state: doesHarm(worst) || lostApplications(worst).length > 0 ? 'pending' : 'online', text };
+    return {
+      state: stateOfCell(design, gravestResult(false, doesHarm(worst) || lostApplications(worst).length > 0)),
+      text,
+    };
   }
   const isAlways = failures.every((one) => outcomeCell(one) === outcomeCell(worst));
-  return { state: 'failed', text: `${isAlways ? '' : 'at worst '}${outcomeCell(worst)}` };
+  const condition = onlyFailsWithAllCopies(safety, verdict) ? ' if all copies fail' : '';
+  return { state: 'failed', text: `${isAlways ? '' : 'at worst '}${outcomeCell(worst)}${condition}` };
 }
 
-function atRestCell({ single: { atRest } }: Safety): ComparedCell {
+function atRestCell({ design, single: { atRest } }: Safety): ComparedCell {
   if (atRest.down.length > 0) return { state: 'failed', text: outcomeCell(atRest) };
   const late = atRest.interrupted.map(({ service }) => service);
-  if (late.length === 0) return { state: 'online', text: 'everything runs' };
+  if (late.length === 0) return { state: stateOfCell(design, 'holds'), text: 'everything runs' };
   return {
     state: 'pending',
     text: `${formatServiceNames(late, 2)} ${late.length === 1 ? 'has' : 'have'} to start first`,
@@ -84,20 +87,23 @@ function atRestCell({ single: { atRest } }: Safety): ComparedCell {
 }
 
 /** Returns `6: SAN, 5 nodes`. */
-function singlePointsCell({ cluster, single, verdicts }: Safety): ComparedCell {
+function singlePointsCell({ design, cluster, single, verdicts }: Safety): ComparedCell {
   const singlePoints = singlePointsAmong(cluster, single.results).map(({ fault }) => fault);
   const isComplete =
     verdicts.every(({ result }) => result !== 'not_tested') &&
     !verdicts.some(({ kind, result }) => kind === 'storage' && result === 'undeclared');
   if (singlePoints.length === 0)
-    return isComplete ? { state: 'online', text: 'none' } : { state: 'unknown', text: 'none among those tested' };
+    return isComplete
+      ? { state: stateOfCell(design, 'holds'), text: 'none' }
+      : { state: 'unknown', text: 'none among those tested' };
   const byKind = [...groupBy(singlePoints, ({ kind }) => kind)].sort(([, one], [, other]) => one.length - other.length);
   const parts = byKind.map(([kind, faults]) =>
     faults.length === 1 ? faultName(faults[0]) : formatCount(faults.length, kind, pluralOfKind(kind)),
   );
   const state = singlePoints.some(({ kind }) => kind === 'node') ? 'failed' : 'pending';
   const isCounted = parts.length === 1 && singlePoints.length > 1;
-  return { state, text: `${isCounted ? '' : `${formatNumber(singlePoints.length)}: `}${parts.join(', ')}` };
+  const count = isCounted ? '' : `${formatNumber(singlePoints.length)}: `;
+  return { state, text: `${count}${parts.join(', ')}${isComplete ? '' : ', maybe more'}` };
 }
 
 const maxNodeSizes = 3;
@@ -137,8 +143,9 @@ function replicasCell({ cluster }: Safety): ComparedCell {
 }
 
 /** Checks whether a grid has a column for each of these failures. */
-function isInGrid({ count, result, failures }: KindVerdict): boolean {
-  return count === 1 && failures.length > 0 && result !== 'not_tested';
+function isInGrid({ cluster }: Safety, { count, result, failures }: KindVerdict): boolean {
+  const hasAdded = failures.some(({ faults }) => faults.some((fault) => isLeftOut(cluster, fault)));
+  return count === 1 && failures.length > 0 && result !== 'not_tested' && !hasAdded;
 }
 
 /** A main kind has a row if either design declares it, any other only if it differs or is not tested. */
@@ -146,14 +153,16 @@ function verdictRows({ a, b, weaknesses }: SafetyComparison, hasGrid: boolean): 
   const mostDown = ({ failures }: KindVerdict): number => worstOutcome(failures)?.down.length ?? 0;
   return a.verdicts.flatMap((own, index) => {
     const other = b.verdicts[index] ?? own;
-    if (hasGrid && isInGrid(own) && isInGrid(other)) return [];
+    if (hasGrid && isInGrid(a, own) && isInGrid(b, other)) return [];
     const results = [own.result, other.result];
     const isDeclared = own.failures.length + other.failures.length > 0 || own.count > 1;
     const isDecisive = weaknesses.some((one) => one.about === 'failure' && [own, other].includes(one.own));
-    const differs = mostDown(own) !== mostDown(other);
+    const differs =
+      mostDown(own) !== mostDown(other) || onlyFailsWithAllCopies(a, own) !== onlyFailsWithAllCopies(b, other);
     const isShown =
       (isDeclared && mainKinds.includes(own.kind)) || isDecisive || differs || results.includes('not_tested');
-    return isShown ? { label: capitalised(formatKind(own)), a: verdictCell(own), b: verdictCell(other) } : [];
+    const label = capitalised(formatKind(leavesOutNetwork(a.cluster) ? a : b, own));
+    return isShown ? { label, a: verdictCell(a, own), b: verdictCell(b, other) } : [];
   });
 }
 
@@ -186,16 +195,19 @@ function rowsOf(comparison: SafetyComparison, hasGrid: boolean): readonly Compar
 
 /** What only one design assumes begins with its name. */
 function assumptionsOf(comparison: SafetyComparison, names: SideNames): readonly Assumption[] {
-  const of = ({ cluster, verdicts, single }: Safety): readonly Assumption[] => [
+  const of = ({ cluster, verdicts, single, onceStarted }: Safety): readonly Assumption[] => [
     ...designAssumptions(
       cluster,
       verdicts.map(({ kind }) => kind),
       Infinity,
-      { showsIgnored: true },
     ),
     ...wholeNetworks(
       cluster,
       single.results.flatMap(({ fault, lost }) => (lost.length > 0 ? fault : [])),
+    ),
+    ...redundantData(
+      cluster,
+      onceStarted.map(({ fault }) => fault),
     ),
     ...untestedFailures(
       single.results.flatMap(({ untested, notTested }) => (untested && notTested.length > 0 ? untested : [])),
@@ -236,8 +248,8 @@ export function designsView(
     rows: [
       ...present(comparison.targets).map(({ a, b }) => ({
         label: 'Recovery targets',
-        a: targetsCell(a),
-        b: targetsCell(b),
+        a: targetsCell(comparison.a, a),
+        b: targetsCell(comparison.b, b),
       })),
       ...rowsOf(comparison, hasGrid),
     ],

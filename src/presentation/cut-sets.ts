@@ -1,6 +1,7 @@
 /** Minimal cut sets as text. */
 import type { AllCutSets } from '../analysis/availability/all-cut-sets';
 import type { CutSets } from '../analysis/availability/cut-sets';
+import { judgeAllCutSets } from '../analysis/availability/verdict';
 import { faultsKey, faultsWithoutCabledNetworks, type Fault } from '../analysis/failures/faults';
 import type { Loss } from '../analysis/failures/losses';
 import { noOutage } from '../analysis/failures/outcome';
@@ -15,11 +16,12 @@ import {
 import type { Cluster } from '../model/cluster';
 import type { FaultKind } from '../model/kinds';
 import { distinct, groupBy } from '../util/arrays';
-import { capitalised, formatList } from '../util/text';
+import { capitalised, formatList, formatCount } from '../util/text';
 import { assumptionLines, designAssumptions, redundantData, untestedFailures, wholeNetworks } from './assumptions';
 import { describeNoServices } from './no-services';
-import { answer, heading, type Printout } from './printout';
-import { describeIgnoredValues, designVerdict } from './tolerance/design-verdict';
+import { heading, type Printout } from './printout';
+import { otherDoubtLines, verdictLines, type StatedVerdict } from './stated-verdict';
+import { designVerdict, namedVerdict } from './tolerance/design-verdict';
 import { formatFailureSets } from './tolerance/verdict';
 
 type Sets = CutSets['sets'];
@@ -41,19 +43,21 @@ function effectLines(
   return [...byEffect].flatMap(([effect, some]) => [heading(`${effect} after the loss of:`), ...setLines(some), '']);
 }
 
-function nothingFails(kinds: readonly FaultKind[]): Printout {
-  return [answer('amber', `The design has no ${formatList(kinds, 'or')} that can fail.`)];
+function describeNothingFails(kinds: readonly FaultKind[]): string {
+  return `The design has no ${formatList(kinds, 'or')} that can fail`;
 }
 
 /** Says what was checked, and what that assumes. */
 function closingLines(
   cluster: Cluster,
+  verdict: StatedVerdict,
   { order, sets, checked, untested }: Omit<CutSets, 'of'>,
   kinds: readonly FaultKind[],
 ): Printout {
   const alone = sets.flatMap((set): readonly Fault[] => (set.length === 1 ? set : []));
   return [
     `Checked ${formatFailureSets(checked, order, faultsWithoutCabledNetworks(cluster, kinds))}.`,
+    ...otherDoubtLines(verdict),
     ...assumptionLines([
       ...designAssumptions(cluster, kinds, order),
       ...redundantData(cluster, alone),
@@ -63,19 +67,26 @@ function closingLines(
   ];
 }
 
+export function cutSetsVerdict(cluster: Cluster, found: CutSets, kinds: readonly FaultKind[]): StatedVerdict {
+  const { of, order, sets, untested } = found;
+  const faults = faultsWithoutCabledNetworks(cluster, kinds);
+  const fatal = sets.map((set) => ({ ...noOutage, faults: set }));
+  const tested = { faults, failures: order, fatal, untested, unprotected: [] };
+  const verdict = { ...namedVerdict(of.name, designVerdict(cluster, tested)), sentence: '' };
+  if (sets[0]?.length === 0) return { ...verdict, headline: describeState('atRest', of.name, 1) };
+  return faults.length === 0 ? { ...verdict, headline: describeNothingFails(kinds) } : verdict;
+}
+
 /** Formats the verdict on one element, and its cut sets, one on each line. */
 export function cutSetsText(cluster: Cluster, found: CutSets, kinds: readonly FaultKind[]): Printout {
-  const { of, order, sets, untested } = found;
-  if (sets[0]?.length === 0) return [answer('red', `${describeState('atRest', of.name, 1)}.`)];
-  const faults = faultsWithoutCabledNetworks(cluster, kinds);
-  if (faults.length === 0) return nothingFails(kinds);
-  const fatal = sets.map((set) => ({ ...noOutage, faults: set }));
-  const { mark, predicate } = designVerdict(cluster, { faults, failures: order, fatal, untested, unprotected: [] });
+  const { sets, checked } = found;
+  const verdict = cutSetsVerdict(cluster, found, kinds);
+  if (sets[0]?.length === 0 || checked === 0) return verdictLines(verdict);
   const describe = ([loss]: readonly Loss[]): string => (loss ? describeDown([loss.service], [loss]) : 'It stays down');
   return [
-    answer(mark, `${of.name} ${predicate}.`),
+    ...verdictLines(verdict),
     ...(sets.length > 0 ? ['', ...effectLines(sets, found, describe)] : []),
-    ...closingLines(cluster, found, kinds),
+    ...closingLines(cluster, verdict, found, kinds),
   ];
 }
 
@@ -90,13 +101,30 @@ function applicationLines(found: AllCutSets): Printout {
   });
 }
 
+function distinctSets({ alike, applications }: AllCutSets): Sets {
+  return distinct([...alike, ...applications].flatMap(({ sets }) => sets));
+}
+
+function describeAllCutSets(cluster: Cluster, found: AllCutSets, kinds: readonly FaultKind[]): string {
+  const sets = distinctSets(found);
+  if (found.alike.length === 0) return `The design ${describeNoServices(cluster)}`;
+  if (sets.some(({ length }) => length === 0)) return 'Not everything runs even without a failure';
+  if (found.checked === 0) return describeNothingFails(kinds);
+  if (sets.length === 0) return 'No tested failure keeps a service down';
+  return `${formatCount(sets.length, 'set of failures keeps', 'sets of failures keep')} something down`;
+}
+
+export function allCutSetsVerdict(cluster: Cluster, found: AllCutSets, kinds: readonly FaultKind[]): StatedVerdict {
+  return { ...judgeAllCutSets(cluster, found), headline: describeAllCutSets(cluster, found, kinds), sentence: '' };
+}
+
 /** Formats the cut sets that all services share, the further ones of alike services, and those of applications. */
 export function allCutSetsText(cluster: Cluster, found: AllCutSets, kinds: readonly FaultKind[]): Printout {
   const { alike } = found;
-  if (alike.length === 0) return [answer('amber', `The design ${describeNoServices(cluster)}.`)];
-  if (faultsWithoutCabledNetworks(cluster, kinds).length === 0) return nothingFails(kinds);
+  const verdict = allCutSetsVerdict(cluster, found, kinds);
+  if (alike.length === 0 || faultsWithoutCabledNetworks(cluster, kinds).length === 0) return verdictLines(verdict);
   const all = alike.flatMap(({ services }) => services);
-  const sets = distinct([...alike, ...found.applications].flatMap((one) => one.sets));
+  const sets = distinctSets(found);
   const ofEach = alike.map((one) => new Set(one.sets));
   const shared = new Set(sets.filter((set) => set.length > 0 && ofEach.every((own) => own.has(set))));
   const linesOf = (services: readonly Service[], own: Sets): Printout => {
@@ -109,14 +137,12 @@ export function allCutSetsText(cluster: Cluster, found: AllCutSets, kinds: reado
   };
   const formatShared = (some: readonly Service[]): string =>
     some.length > 1 ? capitalised(formatServices(some, all.length)) : formatServices(some);
-  const ignored = describeIgnoredValues(cluster);
-  const mark = found.untested.length > 0 || ignored ? 'amber' : 'green';
   return [
-    ...(sets.length === 0 ? [answer(mark, 'No tested failure keeps a service down.')] : []),
-    ...(ignored ? [`${ignored}.`] : []),
+    ...verdictLines(verdict),
+    ...(sets.length > 0 ? [''] : []),
     ...effectLines([...shared], found, (losses) => describeDown(all, losses, formatShared)),
     ...alike.flatMap((one) => linesOf(one.services, one.sets)),
     ...applicationLines(found),
-    ...closingLines(cluster, { ...found, sets }, kinds),
+    ...closingLines(cluster, verdict, { ...found, sets }, kinds),
   ];
 }

@@ -1,6 +1,7 @@
 /** The table of planned moves: a row for each group, a column for each node, and the explanation of a cell. */
 
 import { movableGroups, planMoves, tryMove, type MoveFailure, type MovePlan } from '../analysis/moves/moves';
+import { judgeMoves } from '../analysis/moves/verdict';
 import { writeName } from '../language/tokens';
 import type { Cluster } from '../model/cluster';
 import { formatRounded } from '../model/duration';
@@ -8,13 +9,15 @@ import type { ClusterNode, Group, Resource } from '../model/elements';
 import { formatMemory, runningMb } from '../model/memory';
 import { possibleOwners, startingMachines } from '../model/owners';
 import type { MoveDetails, MoveProgress, MoveTable, MoveTableRow, MoveVerdict } from '../protocol/moves';
-import { verdictLetter } from '../protocol/pages';
+import { verdictLetter, type PageVerdictView } from '../protocol/pages';
+import { longestOutage } from '../run/joined-outages';
 import { candidatesOf } from '../run/placements';
 import { rejectionTexts } from '../run/rejections';
 import type { Rejection, Run, TraceEvent } from '../run/trace';
-import { formatList } from '../util/text';
+import { groupBy } from '../util/arrays';
+import { formatCount, formatList, formatNumber } from '../util/text';
 import { linksTo, type LineOf } from './links';
-import { describeIgnoredValues } from './tolerance/design-verdict';
+import { verdictView, type VerdictWords } from './stated-verdict';
 
 /** A cell of the table: a group and a node. */
 interface MoveCell {
@@ -60,7 +63,11 @@ function startedText({ events, outages }: Run, { group }: MoveCell): string {
   const machines = new Set(startingMachines(group).map(({ name }) => name));
   if (machines.size === 0) return `It is online there${when}.`;
   const own = outages.filter(({ subject: { kind, name } }) => kind === 'virtual_machine' && machines.has(name));
-  const longest = Math.max(0, ...own.map(({ from_ms, to_ms }) => (to_ms ?? from_ms) - from_ms));
+  const ended = groupBy(
+    own.filter(({ to_ms }) => to_ms !== null),
+    ({ subject }) => subject.name,
+  );
+  const longest = Math.max(0, ...Array.from(ended.values(), longestOutage));
   const out = longest === 0 ? 'without an outage' : `interrupted for ${formatRounded(longest)} at most`;
   return `It is online there${when}, ${out}.`;
 }
@@ -181,9 +188,28 @@ export function emptyMoveTable(cluster: Cluster, id: number): MoveTable {
     nodes: cluster.nodes.all.map(({ name }) => name),
     rows: groups.map(rowOf),
     idle: cluster.groups.all.length - groups.length,
-    ignored: describeIgnoredValues(cluster),
     verdicts: moveVerdicts,
   };
+}
+
+function describeMoves(cluster: Cluster, { total, failed, failedRows }: MoveProgress): VerdictWords {
+  if (total === 0) return { headline: 'No move to verify', sentence: 'No role has another possible owner.' };
+  const moves = formatCount(total, 'move');
+  if (failed === 0)
+    return {
+      headline: 'Every role starts on each of its possible owners',
+      sentence: `${formatNumber(total)} of ${moves} verified.`,
+    };
+  const roles = formatCount(movableGroups(cluster).length, 'role');
+  return {
+    headline: `${formatNumber(failedRows)} of ${roles} ${failedRows === 1 ? 'does' : 'do'} not start on every possible owner`,
+    sentence: `${formatNumber(failed)} of ${moves} ${failed === 1 ? 'fails' : 'fail'}.`,
+  };
+}
+
+/** Returns the verdict once all moves have a result. */
+export function verdictOnMoves(cluster: Cluster, progress: MoveProgress): PageVerdictView {
+  return verdictView({ ...judgeMoves(cluster, progress.total, progress.failed), ...describeMoves(cluster, progress) });
 }
 
 /** The result of the move in a cell. */

@@ -2,6 +2,7 @@
 import type { Cluster } from '../model/cluster';
 import { machinesWithoutHost } from '../model/unclustered';
 import { formatSome } from '../util/text';
+import type { VerdictWords } from './stated-verdict';
 
 /** Returns the rest of a sentence that begins with the design. */
 export function describeNoServices(cluster: Cluster): string {
@@ -11,9 +12,7 @@ export function describeNoServices(cluster: Cluster): string {
     : 'runs no virtual machine or role';
 }
 
-export function noServicesVerdict(cluster: Cluster) {
-  const detail = `The design ${describeNoServices(cluster)}.`;
-  return machinesWithoutHost(cluster).length > 0
-    ? ({ state: 'pending', title: 'Nothing is protected', detail } as const)
-    : ({ state: 'offline', title: 'Nothing to lose', detail } as const);
+export function describeNothingToLose(cluster: Cluster): VerdictWords {
+  const headline = machinesWithoutHost(cluster).length > 0 ? 'Nothing is protected' : 'Nothing to lose';
+  return { headline, sentence: `The design ${describeNoServices(cluster)}.` };
 }

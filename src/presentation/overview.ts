@@ -7,7 +7,6 @@ import { targetQuestions } from '../analysis/questions/targets';
 import { isAcceptedPoint } from '../analysis/rules/design/single-point-of-failure';
 import { targetsOfDesign } from '../analysis/targets/misses';
 import { designFailures, type DesignFailures, type SingleFault } from '../analysis/tolerance/single-faults';
-import { errorFindings } from '../checks/check';
 import { ids } from '../diagram/ids';
 import type { Losses } from '../diagram/views/losses';
 import type { Design } from '../model/design';
@@ -19,11 +18,11 @@ import type { ChoiceOutcome } from '../protocol/simulation';
 import { unique } from '../util/arrays';
 import { mapProgress } from '../util/slices';
 import { machineOutageCells } from './machine-table/outages';
-import { withQuestions } from './questions/verdict';
 import { questionViews } from './questions/view';
+import { verdictView } from './stated-verdict';
 import { factQuestions } from './targets/offers';
-import { checkingVerdict, designVerdictRow, failureVerdicts, withAssumptionRows } from './side-bar/verdicts';
-import { assumptionsOfTargets, describeDesignErrors, leadingVerdict } from './targets/verdict';
+import { checkingVerdict, designVerdictRow, failureVerdicts, withAssumptionRows, doubtRows } from './side-bar/verdicts';
+import { assumptionsOfTargets, leadingVerdict } from './targets/verdict';
 import { lossesOfDesign } from './tolerance/losses';
 import {
   applicationFaultRows,
@@ -32,9 +31,7 @@ import {
   notesOnStart,
   outcomesByAction,
   singleFaultRows,
-  verdictOnFailures,
 } from './tolerance/single-faults';
-import { verdictView } from './tolerance/verdict';
 
 /** What other features show of the single faults, if they have been simulated. */
 export interface KnownOutcomes {
@@ -88,9 +85,6 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
   const simulator = new FailureSimulator(cluster);
   const found = yield* failuresWithRows(simulator);
   const targets = yield* mapProgress(targetsOfDesign(simulator), () => undefined);
-  const errors = targets ? describeDesignErrors(errorFindings(design)) : [];
-  const leading = targets && leadingVerdict(cluster, found, targets, errors);
-  const verdict = verdictOnFailures(cluster, found);
   const facts = factQuestions(cluster, targets);
   const assumed = {
     targets: targets ? assumptionsOfTargets(cluster, targets) : [],
@@ -99,16 +93,15 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
   const verdictsWith = (
     ofTargets: readonly OpenQuestion[],
     ofFailures: readonly OpenQuestion[],
-  ): readonly VerdictRow[] => [
-    ...(leading ? [designVerdictRow('targets', leading, [...questionViews(cluster, ofTargets), ...facts])] : []),
-    ...failureVerdicts(
-      cluster,
-      found,
-      verdict,
-      (fault) => isAcceptedPoint(design, fault),
-      questionViews(cluster, ofFailures),
-    ),
-  ];
+  ): readonly VerdictRow[] => {
+    const questions = [...questionViews(cluster, ofTargets), ...facts];
+    const leading = targets && leadingVerdict(cluster, { failures: found, targets, questions });
+    return [
+      ...doubtRows(cluster),
+      ...(leading ? [designVerdictRow('targets', leading, questions)] : []),
+      ...failureVerdicts(cluster, found, (fault) => isAcceptedPoint(design, fault), questionViews(cluster, ofFailures)),
+    ];
+  };
   // What is not tested is never folded: a failure has its own row, and a skipped kind a note.
   const assumptions = unique([...assumed.targets, ...assumed.failures], ({ text }) => text).filter(
     ({ untested }) => untested === 0,
@@ -120,7 +113,7 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
     rows: own,
   }));
   const overviewWith = (questions: readonly ListedQuestion[]): SingleFaultsView => ({
-    verdict: verdictView(withQuestions(leading ?? verdict, questions)),
+    verdict: verdictView(leadingVerdict(cluster, { failures: found, targets, questions })),
     rows,
     applications,
     notes: [
@@ -136,7 +129,7 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
     sideBar: withAssumptionRows(verdictsWith([], []), assumed).map(checkingVerdict),
     outcomes,
   };
-  const ofTargets = yield* mapProgress(targetQuestions(simulator, targets, errors), () => undefined);
+  const ofTargets = yield* mapProgress(targetQuestions(simulator, targets), () => undefined);
   const ofFailures = yield* mapProgress(failureQuestions(cluster, found), () => undefined);
   return {
     overview: overviewWith([...questionViews(cluster, [...ofTargets, ...ofFailures]), ...facts]),

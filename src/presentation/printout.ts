@@ -1,8 +1,7 @@
 /** What a command prints, as parts without a layout. The command line lays them out for a pipe or a terminal. */
 
+import type { Mark } from '../analysis/verdict/verdict';
 import type { Severity } from '../language/declaration';
-
-export type AnswerMark = 'green' | 'amber' | 'red' | 'none';
 
 export interface Table {
   readonly kind: 'table';
@@ -31,7 +30,7 @@ export type Part =
   | string
   | Table
   | SourceLine
-  | { readonly kind: 'answer' | 'result'; readonly mark: AnswerMark; readonly text: string }
+  | { readonly kind: 'answer' | 'result'; readonly mark: Mark; readonly text: string }
   | { readonly kind: 'heading' | 'unwrapped' | 'diff'; readonly text: string }
   | { readonly kind: 'finding'; readonly place: string; readonly severity: Severity; readonly text: string }
   | { readonly kind: 'details'; readonly summary: string; readonly parts: Printout; readonly brief: Printout }
@@ -41,12 +40,12 @@ export type Part =
 export type Printout = readonly Part[];
 
 /** The sentence that answers the question of a command. */
-export function answer(mark: AnswerMark, text: string): Part {
+export function answer(mark: Mark, text: string): Part {
   return { kind: 'answer', mark, text };
 }
 
 export interface MarkedAnswer {
-  readonly mark: AnswerMark;
+  readonly mark: Mark;
   readonly text: string;
 }
 
@@ -61,15 +60,8 @@ export function answerIn(parts: Printout): MarkedAnswer {
 }
 
 /** One of several results, such as that of a scenario. */
-export function markedResult(mark: AnswerMark, text: string): Part {
+export function markedResult(mark: Mark, text: string): Part {
   return { kind: 'result', mark, text };
-}
-
-const stateMarks: Readonly<Record<string, AnswerMark>> = { online: 'green', pending: 'amber', failed: 'red' };
-
-/** Returns the mark for the state whose glyph a page shows beside a verdict. */
-export function markOfState(state: string): AnswerMark {
-  return stateMarks[state] ?? 'none';
 }
 
 export function heading(text: string): Part {

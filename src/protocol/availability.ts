@@ -2,6 +2,7 @@
 import { RequestType } from 'vscode-jsonrpc';
 import type { Assumption } from './assumptions';
 import type { PlannedFile } from './files';
+import type { PageVerdictView } from './pages';
 import type { QuestionView } from './questions';
 
 /** A part of the downtime of a row. */
@@ -46,7 +47,7 @@ export interface MissingRate extends RatedElements {
 }
 
 export interface AvailabilityView {
-  readonly verdict: { readonly state: string; readonly title: string; readonly detail: string };
+  readonly verdict: PageVerdictView;
   readonly questions?: readonly QuestionView[];
   readonly missing: readonly MissingRate[];
   readonly rows: readonly DowntimeRow[];

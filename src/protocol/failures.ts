@@ -3,7 +3,7 @@ import { RequestType } from 'vscode-jsonrpc';
 import type { Assumption } from './assumptions';
 import type { CellAddress, GridView } from './grid';
 import type { FailingKind } from './overview';
-import type { AssumptionFix, VerdictView } from './pages';
+import type { AssumptionFix, PageVerdictView } from './pages';
 import type { QuestionView } from './questions';
 import type { RemedyQuestion } from './remedies';
 import type { FactQuestion, FirstTiersForm, TargetCase, TierFields } from './targets';
@@ -25,7 +25,7 @@ export interface FailuresValues {
 
 export interface FailuresAnswer {
   readonly part: 'failures';
-  readonly verdict: VerdictView;
+  readonly verdict: PageVerdictView;
   /** What the verdict leaves out, in sentences. */
   readonly remarks: string;
   readonly grid: GridView;
@@ -61,7 +61,7 @@ export interface CombinationChoice {
 }
 
 export interface CombinationsView {
-  readonly verdict: VerdictView;
+  readonly verdict: PageVerdictView;
   /** The failures that keep something down, although no part of them does. */
   readonly losses: readonly { readonly text: string; readonly address: CellAddress }[];
   /** Says what the list leaves out; can be empty. */

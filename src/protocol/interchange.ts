@@ -152,7 +152,7 @@ export interface SettingGroup {
 }
 
 export interface ComparedOutcome {
-  readonly state: 'online' | 'failed' | 'pending';
+  readonly state: PageVerdictView['state'];
   readonly text: string;
 }
 
@@ -239,9 +239,13 @@ export interface ComparisonEdit {
   readonly newText: string;
 }
 
-/** `script`: the fixes of all settings of a real cluster as a PowerShell script. `edits`: those that the rows name. */
+/** `script`: the fixes of all settings of a real cluster as a PowerShell script, or why there is none. `edits`: those that the rows name. */
 export type CompareResult =
-  | { readonly comparison: ComparisonView; readonly script: string; readonly edits: readonly ComparisonEdit[] }
+  | {
+      readonly comparison: ComparisonView;
+      readonly script: string | RefusedInput;
+      readonly edits: readonly ComparisonEdit[];
+    }
   /** The files are an inventory. *Update from Inventory* compares its virtual machines. */
   | { readonly isInventory: true }
   | RefusedInput;

@@ -4,7 +4,7 @@ import { RequestType } from 'vscode-jsonrpc';
 import type { FromEffectsBar, ToEffectsBar } from './effects-bar';
 import type { PlannedFile } from './files';
 import type { FormFinding } from './properties';
-import type { VerdictView } from './pages';
+import type { PageVerdictView } from './pages';
 
 export interface MachineCell {
   readonly text: string;
@@ -64,7 +64,7 @@ export const machineFindingsRequest = new RequestType<TableParams, readonly Cell
 );
 
 export interface MachineOutages {
-  readonly verdict: VerdictView;
+  readonly verdict: PageVerdictView;
   /** Whether the verdict is that on the recovery targets. */
   readonly isOfTargets?: boolean;
   /** The column `outage`, by the ids of the virtual machines. */

@@ -5,7 +5,7 @@
  */
 import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { OutdatedParams, StopParams, Refusal } from './jobs';
-import type { PlaceMessage } from './pages';
+import type { PlaceMessage, PageVerdictView } from './pages';
 
 /** Result of a move: the group starts on the node, is already there, is not allowed there, or fails to start. */
 type MoveTone = 'starts' | 'here' | 'barred' | 'fails';
@@ -34,8 +34,6 @@ export interface MoveTable {
   readonly rows: readonly MoveTableRow[];
   /** Number of groups in which nothing should run. They have no row. */
   readonly idle: number;
-  /** Names the stated values that the moves ignore, if there are any. */
-  readonly ignored?: string | undefined;
   /** Cells refer to these results by letter: `a` is the first. */
   readonly verdicts: readonly MoveVerdict[];
 }
@@ -61,6 +59,8 @@ export interface MoveProgress {
   /** Number of moves that fail, and of the rows that contain them. */
   readonly failed: number;
   readonly failedRows: number;
+  /** Set once all moves have a result. */
+  readonly verdict?: PageVerdictView;
 }
 
 /**

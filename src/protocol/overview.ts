@@ -4,7 +4,7 @@ import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { ViewName } from '../diagram/diagram';
 import type { Assumption } from './assumptions';
 import type { ShapeFinding } from './diagram';
-import type { VerdictView } from './pages';
+import type { PageVerdictView } from './pages';
 
 /** Elements that can fail, as `hacluster verify --kinds` names them. The compiler holds this to `FaultKind` of the model. */
 export type FailingKind =
@@ -42,7 +42,7 @@ export interface SingleFaultRow {
   /** Whether steps of an administrator bring back services that stay down. */
   readonly needsAdministrator: boolean;
   /** The mark of its run, apart from what was down before it. Of several faults, the worst. */
-  readonly mark: 'green' | 'amber' | 'red';
+  readonly mark: 'green' | 'amber' | 'red' | 'none';
   /** A longer explanation, for the tooltip; often empty. */
   readonly detail: string;
   /** The action that shows the outcome, with its time: `0s fail node HV-01`. Of several faults, the worst. */
@@ -51,7 +51,7 @@ export interface SingleFaultRow {
 
 export interface SingleFaultsView {
   /** Null if the design cannot be simulated. */
-  readonly verdict: VerdictView | null;
+  readonly verdict: PageVerdictView | null;
   /** The worst first. */
   readonly rows: readonly SingleFaultRow[];
   /** The rows of each application, by its id in diagrams. They list only the first of their `faults`. */

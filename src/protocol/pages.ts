@@ -10,18 +10,18 @@ export interface SettingLink {
   readonly attribute?: string | undefined;
 }
 
-/** A sentence, and the state whose glyph is shown beside it. */
+declare const granted: unique symbol;
+
+/** Only a verdict gives this state (src/presentation/stated-verdict.ts). */
+export type GreenState = 'online' & { readonly [granted]: true };
+
+/** A sentence, and the state whose glyph is shown beside it. `pending` stands for a warning. */
 export interface PageVerdictView {
-  readonly state: 'online' | 'failed' | 'pending';
+  readonly state: GreenState | 'failed' | 'pending' | 'information' | 'queued' | 'paused';
   readonly title: string;
   readonly detail: string;
   /** The settings that `detail` blames. */
   readonly links?: readonly SettingLink[];
-}
-
-/** The same for a verdict that can have any glyph, such as that of work in progress. */
-export interface VerdictView extends Omit<PageVerdictView, 'state'> {
-  readonly state: string;
 }
 
 /** Any message between a page and the extension. */

@@ -10,7 +10,7 @@ import type { RemedyList } from './remedies';
 
 /** Something that must be known about a run, beside its headline. */
 export interface ResultNote {
-  readonly mark: 'amber' | 'red';
+  readonly kind: 'caution' | 'outage';
   readonly text: string;
 }
 

@@ -74,7 +74,7 @@ export interface TestedScenario {
   /** The same as text, for example `4 min 30 s`. */
   readonly simulated: string;
   /** The result of its run, which can be red although the scenario has passed. */
-  readonly mark: 'green' | 'amber' | 'red';
+  readonly mark: 'green' | 'amber' | 'red' | 'none';
   readonly headline: string;
   /** Set if it passed, but the design does not say what one of its failures does: what to add. */
   readonly notTested?: string;

@@ -21,7 +21,7 @@ interface FaultsParams {
 /** What *If it fails* says about a failure. */
 export interface ChoiceOutcome {
   readonly text: string;
-  readonly mark: 'green' | 'amber' | 'red';
+  readonly mark: 'green' | 'amber' | 'red' | 'none';
   /** 0 for the gravest failure of the design. */
   readonly rank: number;
 }

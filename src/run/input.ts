@@ -218,3 +218,8 @@ export function problemsOfInput(cluster: Cluster, input: RunInput): readonly Inp
     messages.map((message) => ({ text: line.text, place: line.place, message })),
   );
 }
+
+/** Checks whether `until_ms` keeps an action from happening. */
+export function endsBeforeAnAction({ actions, until_ms = Infinity }: RunInput): boolean {
+  return actions.some(({ time_ms }) => time_ms > until_ms);
+}

@@ -175,7 +175,7 @@ export function isRecurring(
 }
 
 /** Returns the total duration of some outages in ms; Infinity if one lasts until the end. */
-export function totalDuration(outages: readonly Outage[]): number {
+export function totalDuration(outages: readonly Pick<Outage, 'from_ms' | 'to_ms'>[]): number {
   return outages.reduce((sum, { from_ms, to_ms }) => sum + (to_ms ?? Infinity) - from_ms, 0);
 }
 

@@ -3,7 +3,7 @@ import type { Cluster } from '../model/cluster';
 import type { ClusterNode, Group } from '../model/elements';
 import type { MissingCopies } from '../model/needs/data';
 import { allOutagesOf, type RunOutages } from '../run/applications';
-import type { RunInput, TimedAction } from '../run/input';
+import { endsBeforeAnAction, type RunInput, type TimedAction } from '../run/input';
 import { isRecurring, type RunRecord } from '../run/outages';
 import { checkExpectations, type RunLimit } from '../run/outcome';
 import { withStallsTooLong } from '../run/stalls';
@@ -100,7 +100,7 @@ function limitOf({ cluster, now, recorder }: Engine, input: RunInput, bounded: b
   if (bounded) return { kind: 'events', time_ms: now };
   if (!continuesAfterEnd(cluster, input, recorder.log.length)) return undefined;
   const time_ms = input.until_ms ?? now;
-  if (input.actions.some((action) => action.time_ms > time_ms)) return { kind: 'time', time_ms };
+  if (endsBeforeAnAction(input)) return { kind: 'time', time_ms };
   let whole: Run | undefined;
   return {
     kind: 'time',

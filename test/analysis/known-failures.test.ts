@@ -7,11 +7,11 @@ import { clusterOf, designOf } from '../support/design';
 
 const text = 'cluster C { version = "2022" }\nnode A { memory = 8GB }\ngroup G { generic_service S }\n';
 
-it('only warns of a scenario from a failed run once its comments are removed', () => {
+it('only reports errors in a scenario from a failed run once its comments are removed', () => {
   const cluster = clusterOf(text);
   const written = scenarioStatements(cluster, runOf(cluster, ['0s fail node A'])).join('\n');
   const severitiesOf = (body: string) =>
     runToEnd(failedExpectations(designOf(`${text}scenario X {\n${body}\n}`))).map(({ severity }) => severity);
   expect(severitiesOf(written)).toEqual(['hint', 'hint']);
-  expect(severitiesOf(written.replaceAll(/#.*/g, ''))).toEqual(['warning', 'warning']);
+  expect(severitiesOf(written.replaceAll(/#.*/g, ''))).toEqual(['error', 'error']);
 });

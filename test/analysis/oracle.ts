@@ -30,6 +30,12 @@ export function downIn({ outages, input }: Run): readonly Subject[] {
     .map(({ subject }) => subject);
 }
 
+function applicationsDownIn({ outages }: Run): readonly string[] {
+  return outages.flatMap(({ subject, to_ms }) =>
+    subject.kind === 'application' && to_ms === null ? subject.name : [],
+  );
+}
+
 export class Oracle {
   readonly #runs = new Map<string, Run>();
   /** In minutes: at once, and three hours later if everything runs until then. */
@@ -86,6 +92,12 @@ export class Oracle {
 
   survives(faults: readonly Fault[]): boolean {
     return this.#atOnce(faults).every((run) => this.#isSurvived(run));
+  }
+
+  /** Checks whether simultaneous faults leave an application down that runs without them. */
+  losesApplication(faults: readonly Fault[]): boolean {
+    const downAnyway = applicationsDownIn(this.#run([]));
+    return this.#atOnce(faults).some((run) => applicationsDownIn(run).some((name) => !downAnyway.includes(name)));
   }
 
   survivesInOrder(faults: readonly Fault[]): boolean {

@@ -4,12 +4,14 @@ import { describe, expect, it } from 'vitest';
 import { servicesOf, type Service } from '../../src/analysis/failures/services';
 import { groupMemoryMb } from '../../src/analysis/placement/snapshot';
 import { findRecovery } from '../../src/analysis/recovery/recovery';
-import { runResult } from '../../src/analysis/result/result';
 import { scenarioStatements } from '../../src/analysis/result/scenario';
+import { judgeRun } from '../../src/analysis/result/verdict';
 import type { Cluster } from '../../src/model/cluster';
 import type { Group } from '../../src/model/elements';
 import { possibleOwners } from '../../src/model/owners';
-import { describeResult } from '../../src/presentation/result/headline';
+import { scenarioQuestionViews } from '../../src/presentation/questions/scenarios';
+import { describeResult, statedResult } from '../../src/presentation/result/headline';
+import { markedHeadline } from '../../src/presentation/stated-verdict';
 import { applicationsOffByDesign } from '../../src/run/applications';
 import { historyOf } from '../../src/run/history';
 import { inputOfScenario } from '../../src/run/input';
@@ -23,6 +25,7 @@ import { freeMemory } from '../../src/run/subjects';
 import { actionBehind, type Outage, type Run, type Subject } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { sumBy } from '../../src/util/arrays';
+import { runToEnd } from '../../src/util/slices';
 import { clusterOf } from '../support/design';
 import { propertyRuns } from '../support/property-runs';
 import { remediesOfScenario } from '../support/remedies';
@@ -282,7 +285,10 @@ describe('the result of a run', () => {
           expect(namesLike(subject)).toContain(subject.name);
 
       const { phases, rows } = runViewOf(cluster, run, { run: '', session: '' });
-      expect([phases.at(-1)?.headline, phases.at(-1)?.state === 'online']).toEqual([headline, mark === 'green']);
+      expect([phases.at(-1)?.headline, phases.at(-1)?.state === 'online']).toEqual([
+        statedResult(cluster, run).headline,
+        mark === 'green',
+      ]);
       for (const { bars, outage } of rows)
         if (outage === 'stays down') expect(bars.at(-1)?.state).not.toMatch(/^(online|queued)$/);
       const longest = /back after (?:outages of up to )?(.+?)(?: of outages|, but|\. Data|$)/.exec(headline)?.[1];
@@ -325,11 +331,14 @@ describe('the result of a run', () => {
     const property = fc.property(cases, ({ text, actions }) => {
       const before = simulated(withScenario(text, actions));
       const headlineOf = ({ cluster, run }: Simulated) =>
-        describeResult(cluster, run, findRecovery(cluster, run)).headline;
+        markedHeadline({
+          ...describeResult(cluster, run, findRecovery(cluster, run)),
+          ...judgeRun(cluster, run, runToEnd(scenarioQuestionViews(cluster, run))),
+        }).text;
       for (const { then, passes, text: changed } of remediesOfScenario(withScenario(text, actions))) {
         const after = simulated(changed);
-        expect(then).toBe(`${headlineOf(after)}.`);
-        expect(passes).toBe(runResult(after.cluster, after.run).mark !== 'red');
+        expect(then).toBe(headlineOf(after));
+        expect(passes).toBe(judgeRun(after.cluster, after.run).mark !== 'red');
         expect(countDown(after)).toBeLessThanOrEqual(countDown(before));
       }
     });

@@ -34,6 +34,7 @@ it.each([
     server NAS { ${site} }  backup Night { destination = NAS  interval = 12h  restore_speed = 1Gbps }
     tier Gold { rto = 1h  disaster_rto = 1h  disaster_rpo = 1d }
     defaults { group { tier = Gold  protected_by = [Night] } }`;
-  const { mark, sentence } = verdictOnTargets(targetsVerdictOf(twoLocations('site', equipment)));
+  const text = twoLocations('site', equipment);
+  const { mark, sentence } = verdictOnTargets(clusterOf(text), targetsVerdictOf(text));
   expect([mark, sentence.includes('All other targets are met.')]).toEqual(['red', areMet]);
 });

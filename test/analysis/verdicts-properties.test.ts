@@ -156,7 +156,12 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     const later = runToEnd(simulationFindings(design, earlier));
     const problems = [...earlier, ...later].filter(({ severity }) => severity === 'error' || severity === 'warning');
     const required = (requiredKinds(cluster) ?? []).map((kind) => possibleFaults(cluster, [kind]));
-    const survives = tolerates(cluster.tolerates) && required.flat().every((fault) => oracle.survives([fault]));
+    const requiredSets = [
+      ...upToTwo(possibleFaults(cluster, ['node'])).filter(({ length }) => length <= cluster.tolerates),
+      ...required.flat().map((fault) => [fault]),
+    ];
+    const keepsServices = tolerates(cluster.tolerates) && required.flat().every((fault) => oracle.survives([fault]));
+    const survives = keepsServices && !requiredSets.some((faults) => oracle.losesApplication(faults));
     const isSufficient = survives && required.every((faults) => faults.length > 0);
     if (isSufficient) expect(later.filter((one) => problems.includes(one))).toEqual([]);
     else expect(problems).not.toEqual([]);

@@ -6,8 +6,8 @@ import { canRunOutOfMemory } from '../../src/analysis/failures/tight-memory';
 import { answerWithValue } from '../../src/analysis/questions/answers';
 import { openGuesses } from '../../src/analysis/questions/guesses';
 import { maintenanceView } from '../../src/presentation/maintenance/plan';
-import { noServicesVerdict } from '../../src/presentation/no-services';
-import { describeResult } from '../../src/presentation/result/headline';
+import { describeNothingToLose } from '../../src/presentation/no-services';
+import { describeResult, statedResult } from '../../src/presentation/result/headline';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf, editedDesign } from '../support/design';
 import { answersOf, capacityOf, maintenanceOf } from '../support/questions';
@@ -65,18 +65,18 @@ it('has unknown targets, and so has its application', () => {
 it('is named by a run, and if nothing else runs', () => {
   const { notes } = describeResult(...runOf(design('memory = 8GB'), 'at 0s fail node B'));
   expect(notes).toMatchObject([{ text: 'This run leaves out SQL, which has neither a role nor a host.' }]);
-  expect(noServicesVerdict(clusterOf('cluster C  virtual_machine SQL { memory = 8GB }')).detail).toBe(
+  expect(describeNothingToLose(clusterOf('cluster C  virtual_machine SQL { memory = 8GB }')).sentence).toBe(
     'The design has neither a role nor a host for SQL.',
   );
 });
 
 it.each([
-  ['WEB and SQL', '', 'amber', 'No role is interrupted, but Shop is not tested', ['host']],
+  ['WEB and SQL', '', 'amber', 'No outage, but SQL has neither a role nor a host', ['host']],
   ['WEB or SQL', '', 'green', 'No outage', []],
-  ['WEB and SQL', 'state = off', 'green', 'No outage', []],
+  ['WEB and SQL', 'state = off', 'amber', 'No outage, but Shop never runs', []],
 ])('an application that needs %s, with “%s”, makes a run %s', (needs, state, mark, headline, asked) => {
   const text = `${design(`memory = 8GB  ${state}`)}  application Shop { needs = ${needs} }`;
-  expect(describeResult(...runOf(text, 'at 0s fail node B'))).toMatchObject({ mark, headline });
+  expect(statedResult(...runOf(text, 'at 0s fail node B'))).toMatchObject({ mark, headline });
   expect(answersOf(clusterOf(text)).ofSurvival.map(({ attribute }) => attribute)).toEqual(asked);
 });
 

@@ -37,7 +37,9 @@ describe('the pages of the rules', () => {
     (code, { severity, incorrect, correct }) => {
       const before = allFindingsOf(incorrect);
       expect(before.filter((one) => one.code === code).map((one) => one.severity)).toContain(severity);
-      expect(before.filter((one) => one.severity === 'error' && one.code !== code)).toEqual([]);
+      // An expectation that cannot hold also fails.
+      const expectedErrors = code.startsWith('scenario/') ? [code, 'scenario/failed-expectation'] : [code];
+      expect(before.filter((one) => one.severity === 'error' && !expectedErrors.includes(one.code))).toEqual([]);
       expect(before.map(({ message }) => message).filter((text) => text.split(' ').length > maxWords)).toEqual([]);
       const after = allFindingsOf(correct);
       expect(after.filter((one) => one.code === code || one.severity === 'error')).toEqual([]);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ignoredValues } from '../../src/checks/ignored-values';
+import { ignoredValues } from '../../src/analysis/verdict/doubts';
 import { run } from '../cli/run';
 import { clusterOf } from '../support/design';
 

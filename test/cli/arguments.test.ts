@@ -9,7 +9,7 @@ describe('an invalid call prints one line to standard error, nothing to standard
     [['chek', 'a.hacluster'], /unknown command 'chek'.*check\?/],
     [['lsp', 'a.hacluster'], /too many arguments/],
     [['schema', '--format', 'xml'], /'xml' is invalid.*text, json/],
-    [['verify'], /missing required argument 'file'.*hacluster verify --help/],
+    [['maintenance'], /missing required argument 'file'.*hacluster maintenance --help/],
     [['format'], /name the design to format, or add --check/],
     [['format', '--write'], /name the design to format/],
     [['format', 'a.hacluster', '--write', '-o', 'b.hacluster'], /cannot be used with option '--write'/],

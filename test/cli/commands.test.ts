@@ -119,7 +119,7 @@ const calls: readonly Row[] = [
   [
     ['test', lost],
     2,
-    /passed: HostA fails\n {2}result: SQL and .* down\.\n[^]*NOT RUN: Too much\n {2}.*lost\.hacluster:\d+:23: .*'V2'.*\nSomething stays down in .*\n2 scenarios passed, 0 failed, 1 not run\.\n$/,
+    /passed: HostA fails\n {2}result: SQL and .* down\.\n[^]*NOT RUN: Too much\n {2}.*lost\.hacluster:\d+:23: .*'V2'.*\n2 scenarios passed, 0 failed, 1 not run\.\nSomething stays down in .*\n$/,
     /^hacluster: scenario 'Too much' in .*lost\.hacluster cannot be simulated: .*'V2'[^\n]*\n$/,
   ],
   [['test', lost, '--format', 'json'], 2, /"refused":\[\{"name":"Too much","message":"/, /Too much/],

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { compareSafety } from '../../src/analysis/changes/safer';
 import { designsVerdict } from '../../src/presentation/compare-designs';
-import { designsView } from '../../src/presentation/compare-table';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf } from '../support/design';
 import { run } from './run';
@@ -47,13 +46,11 @@ it.each(['test', 'maintenance', 'availability'])('%s is amber and names it first
 });
 
 it.each([
-  ['', 'online', 0],
-  ['defaults { boot_time = 8m }', 'pending', 1],
-])('a comparison with %j is %s, and shows %i ignored value', (more, state, count) => {
-  const plain = design.replace('[DC]', '[]');
+  ['', 'green', []],
+  ['defaults { boot_time = 8m }', 'amber', ['ignored_value']],
+])('a comparison with %j is %s, and has the doubts %j', (more, mark, codes) => {
+  const plain = design.replace('[DC]', '[]').replace('quorum {', '$& local_account = true ');
   const comparison = runToEnd(compareSafety(clusterOf(plain), clusterOf(plain + more)));
-  const names = { a: 'A', b: 'B' };
-  const shown = designsView(comparison, names).assumptions.filter(({ isShown }) => isShown);
-  expect(designsVerdict(comparison, names).state).toBe(state);
-  expect(shown.filter(({ text }) => text.includes('boot_time = 8m'))).toHaveLength(count);
+  const verdict = designsVerdict(comparison, { a: 'A', b: 'B' });
+  expect([verdict.mark, verdict.doubts.map(({ code }) => code)]).toEqual([mark, codes]);
 });

@@ -36,7 +36,7 @@ it.each([
   expect(JSON.parse(result.stdout)).toMatchObject({ result: { mark: isDown ? 'red' : 'green' } });
   const { stdout, status } = await run(['check', '-'], text);
   expect(stdout.match(/(?<=\[)(?:storage|value)\/[\w-]+/g) ?? []).toEqual(codes);
-  expect(status).toBe(0);
+  expect(status).toBe(codes.length > 0 ? 1 : 0);
 });
 
 const guid = '{b3d1f6c8-1a2b-4c3d-8e4f-90a1b2c3d4e5}';
@@ -45,20 +45,20 @@ const onDisk = (name: string): string =>
 
 // prettier-ignore
 it.each([
-  [`\\\\?\\Volume${guid}\\ERP`, `disk D { storage = SAN  volume "H:" { guid_on A = "${guid}" } }`, 'warning', 'storage/guid-mismatch'],
-  ['G:/Mount/ERP', 'disk D { storage = SAN  volume "G:/Mount" }', 'warning', 'storage/mount-point-group'],
-  ['T:/ERP', 'storage T { kind = third_party }  disk D { storage = T  volume "T:" }', 'warning', 'vm/storage-dependency-missing'],
-  ['T:/ERP', 'storage T { nodes = [A] }  disk D { storage = T  volume "T:" }', 'warning', 'storage/not-shared'],
-  ['Q:/ERP', '', 'warning', 'quorum/witness-unsuitable'],
-  ['G:/ERP', 'group P { virtual_machine P { memory = 1GB  passthrough_disk LUN } }', 'warning', 'storage/passthrough-has-volume'],
-  ['G:/ERP', onDisk('X'), 'warning', 'storage/shared-disk-groups'],
-  ['G:/ERP', `${onDisk('X')}\n${onDisk('Y')}`, 'error', 'storage/shared-disk-groups'],
-  ['C:/ERP', onDisk('X').replace('G:', 'C:'), 'error', 'storage/path-not-clustered'],
-])('a configuration in %s with %j gets the %s %s', async (path, more, severity, code) => {
+  [`\\\\?\\Volume${guid}\\ERP`, `disk D { storage = SAN  volume "H:" { guid_on A = "${guid}" } }`, 'storage/guid-mismatch'],
+  ['G:/Mount/ERP', 'disk D { storage = SAN  volume "G:/Mount" }', 'storage/mount-point-group'],
+  ['T:/ERP', 'storage T { kind = third_party }  disk D { storage = T  volume "T:" }', 'vm/storage-dependency-missing'],
+  ['T:/ERP', 'storage T { nodes = [A] }  disk D { storage = T  volume "T:" }', 'storage/not-shared'],
+  ['Q:/ERP', '', 'quorum/witness-unsuitable'],
+  ['G:/ERP', 'group P { virtual_machine P { memory = 1GB  passthrough_disk LUN } }', 'storage/passthrough-has-volume'],
+  ['G:/ERP', onDisk('X'), 'storage/shared-disk-groups'],
+  ['G:/ERP', `${onDisk('X')}\n${onDisk('Y')}`, 'storage/shared-disk-groups'],
+  ['C:/ERP', onDisk('X').replace('G:', 'C:'), 'storage/path-not-clustered'],
+])('a configuration in %s with %j gets the error %s', async (path, more, code) => {
   const text = design({ machine: `configuration_path = "${path}"`, more });
   const { stdout, status } = await run(['check', '-'], text);
-  expect(stdout).toMatch(new RegExp(`: ${severity}: .*${code}`));
-  expect(status, stdout).toBe(severity === 'error' ? 1 : 0);
+  expect(stdout).toMatch(new RegExp(`: error: .*${code}`));
+  expect(status, stdout).toBe(1);
   expect(await shownBy(['verify'], text)).toMatch(/^[!×]/);
 });
 

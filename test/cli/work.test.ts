@@ -80,7 +80,10 @@ describe('the work', () => {
     ['with', 'domain_controllers = []', 20],
     ['without', '', 22],
   ])('of 120 pairs of nodes is about one run for each node, %s stated domain controllers', async (_, setting, runs) => {
-    const text = mixedDesign(16, 400).replace('version =', `${setting}  $&`);
+    // Without a domain, a file share witness needs a local account.
+    const text = mixedDesign(16, 400)
+      .replace('version =', `${setting}  $&`)
+      .replaceAll('quorum {', '$& local_account = true ');
     const pairs = async (): Promise<void> => {
       expect((await run(['verify', '--failures', '2', '--kinds', 'node', '-'], text)).status).toBe(0);
     };

@@ -47,6 +47,18 @@ const cases: Readonly<Record<string, readonly Case[]>> = {
     ['src/diagram/views', 'statuses.of(role).state', 0],
     ['src/run', "state.get('group', name, 'state')", 0],
   ],
+  'marks(not-chosen)': [
+    ['src/presentation', "const mark = isGood ? 'green' : other;", 1],
+    ['src/cli/commands', "answer('red', text);", 1],
+    ['webview', 'const icon = icons.green;', 1],
+    ['src/server', 'const verdict = found as Verdict;', 1],
+    ['src/presentation', "const isRed = mark === 'red';", 0],
+    ['src/presentation', "const icons = { green: 'pass' }[mark];", 0],
+  ],
+  'marks(judged-in-analysis)': [
+    ['src/presentation', "import { judge } from '../analysis/verdict/verdict';", 1],
+    ['src/analysis/targets', "import { judge } from '../verdict/verdict';", 0],
+  ],
   'clarity(separate-declarations)': [
     ['src', 'const [a, b] = [1, 2];', 1],
     ['src', 'let [a, b] = [1, 2] as const;', 1],

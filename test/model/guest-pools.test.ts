@@ -56,10 +56,9 @@ it('explains members in nodes, and offers no hosts for them', async () => {
   expect(stdout).not.toMatch(/Declare node|Change to H/);
 });
 
-it.each(['test', 'verify'])('%s only fails with --strict', async (command) => {
+it.each(['test', 'verify'])('%s fails, unless the pool is that of the hosts', async (command) => {
   const statusOf = async (text: string, ...flags: string[]) => (await run([command, '-', ...flags], text)).status;
-  expect(await statusOf(design())).toBe(0);
-  expect(await statusOf(design(), '--strict')).toBe(1);
+  expect(await statusOf(design())).toBe(1);
   expect(await statusOf(design({ files: `${onArray}  vhd "${inPool}\\data.vhds"` }), '--strict')).toBe(0);
 });
 

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runResult } from '../../src/analysis/result/result';
+import { judgeRun } from '../../src/analysis/result/verdict';
 import { anyActions } from '../analysis/any-scenario';
 import { clusterOf } from '../support/design';
 import { propertyRuns } from '../support/property-runs';
@@ -24,9 +25,9 @@ function anySketch(storage: string): fc.Arbitrary<string> {
 
 function resultOf(text: string, lines: readonly string[]) {
   const [cluster, run] = runOf(text, [...lines, 'expect no data loss'].join(';'));
-  const { mark, refused } = runResult(cluster, run);
+  const { refused } = runResult(cluster, run);
   return {
-    mark,
+    mark: judgeRun(cluster, run).mark,
     refused: refused.map(({ action }) => action.text),
     keepsData: run.verdicts[0]?.passed,
     outages: run.outages.map(({ subject, from_ms, to_ms }) => `${subject.name} ${from_ms} ${to_ms}`).sort(),

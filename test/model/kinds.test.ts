@@ -24,7 +24,7 @@ import { errorsOf } from '../checks/support';
 import { clusterOf } from '../support/design';
 
 /** A design with an element of each kind, named `the_KIND`. */
-const text = String.raw`cluster the_cluster { quorum { witness = "the_witness" } }
+const text = String.raw`cluster the_cluster { quorum { witness = "the_witness" }  rules { off = ["quorum/witness-unsuitable"] } }
 network the_network
 site the_site
 site End_of_the_link

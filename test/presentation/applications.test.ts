@@ -39,7 +39,7 @@ describe('applications in a run', () => {
   it.each([
     ['at 0s fail node C', clinic, 'green', 'Records is back after 8 min 41 s', 'SQL starts'],
     ['at 0s fail node A', clinic, 'green', 'Records keeps running', 'FE1 is back after 5 min 41 s.'],
-    ['at 0s fail node C', withOff, 'green', 'Records is back after 8 min 41 s', 'SQL starts'],
+    ['at 0s fail node C', withOff, 'amber', 'Records is back after 8 min 41 s', 'SQL starts'],
     ['at 0s fail node C', `${clinic}application Web { needs = SQL }`, 'green', 'Records and Web are back after 8 min 41 s', 'SQL starts'],
     ['at 0s fail node C', withWeb, 'green', 'Records and Web are back after outages of up to 8 min 41 s', 'SQL starts'],
     [bothCrash, clinic, 'green', 'Records is back after 40.5 s', 'FE1 starts'],
@@ -80,7 +80,9 @@ group BI { owner = B  virtual_machine BI { memory = 20GB } }
     ['at 0s fail disk Two', clinic, { stays_down: ['FE2', 'SQL'], applications_down: ['Records'] }],
     ['at 0s fail site Dock', automatic, { stays_down: [], may_lose_data: ['Records', 'LOGS'] }],
   ])('are apart from the services in JSON: %s', (statements, design, expected) => {
-    expect(resultToJson(runResult(...runOf(design, statements)), '')).toMatchObject(expected);
+    expect(resultToJson(runResult(...runOf(design, statements)), { headline: '', mark: 'none' })).toMatchObject(
+      expected,
+    );
   });
 
   it.each([

@@ -16,7 +16,7 @@ ${blocks}`);
   const { needed } = sizing;
   const notes = [...remarksOf(sizing), ...nodeAssumptions(cluster, needed).map(({ text }) => text)];
   const rows = needsTable(sizing.options[0])?.rows.map(({ name, has, needs }) => `${name} | ${has} | ${needs}`);
-  return { ...sizingVerdict(cluster, sizing), rows, notes, brief: runToEnd(capacitySummary(cluster)).title };
+  return { ...sizingVerdict(cluster, sizing), rows, notes, brief: runToEnd(capacitySummary(cluster)).headline };
 }
 
 const machine = (name: string, inner: string): string =>
@@ -33,18 +33,18 @@ describe('the storage that is needed with 30% growth', () => {
 ${machine('Y', String.raw`vhd "C:\ClusterStorage\E\y.vhdx" { size = 99GB }`)}`;
   const partly = ['Storage is not fully counted for W.'];
 
-  it.each<readonly [what: string, blocks: string, title: RegExp, state: string, notes: readonly string[]]>([
-    ['a full volume', volume('100GB') + sized, /^For 30% growth, add 63 GB to D$/, 'pending', []],
-    ['that advice, followed', volume('163GB') + sized, /needs 163 GB of storage$/, 'online', []],
-    ['a larger volume', volume('1TB') + sized, /needs 163 GB/, 'online', []],
-    ['two volumes, each of whole GB', volume('163GB') + sized + second, /needs 326 GB of storage$/, 'online', []],
-    ['files without sizes', volume('100GB') + unsized, /are enough$/, 'online', partly],
-    ['some files without sizes', volume('165GB') + sized + unsized, /needs at least 165 GB/, 'online', partly],
-    ['a VM without disks', volume('163GB') + sized + machine('W', ''), /needs at least 163 GB/, 'online', partly],
-    ['a pass-through disk', passthrough('size = 500GB'), /needs 650 GB of storage$/, 'pending', []],
-    ['one without a size', passthrough(''), /are enough$/, 'online', ['No storage is counted for disk P.']],
-  ])('for %s', (_, blocks, title, state, notes) => {
-    expect(answerFor(blocks)).toMatchObject({ title: expect.stringMatching(title) as string, state, notes });
+  it.each<readonly [what: string, blocks: string, headline: RegExp, mark: string, notes: readonly string[]]>([
+    ['a full volume', volume('100GB') + sized, /^For 30% growth, add 63 GB to D$/, 'amber', []],
+    ['that advice, followed', volume('163GB') + sized, /needs 163 GB of storage$/, 'green', []],
+    ['a larger volume', volume('1TB') + sized, /needs 163 GB/, 'green', []],
+    ['two volumes, each of whole GB', volume('163GB') + sized + second, /needs 326 GB of storage$/, 'green', []],
+    ['files without sizes', volume('100GB') + unsized, /are enough$/, 'green', partly],
+    ['some files without sizes', volume('165GB') + sized + unsized, /needs at least 165 GB/, 'green', partly],
+    ['a VM without disks', volume('163GB') + sized + machine('W', ''), /needs at least 163 GB/, 'green', partly],
+    ['a pass-through disk', passthrough('size = 500GB'), /needs 650 GB of storage$/, 'amber', []],
+    ['one without a size', passthrough(''), /are enough$/, 'green', ['No storage is counted for disk P.']],
+  ])('for %s', (_, blocks, headline, mark, notes) => {
+    expect(answerFor(blocks)).toMatchObject({ headline: expect.stringMatching(headline) as string, mark, notes });
   });
 
   it.each([
@@ -70,7 +70,7 @@ describe('a role beside the virtual machines', () => {
     ['file_server R', unknown('Role'), unsized],
     ['state = offline  generic_service R', survives, enough],
     ['resource R { type = "Virtual Machine Replication Broker" }', survives, enough],
-  ])('with %s', (inner, detail, brief) => {
-    expect(answerFor(`${machine('V', '')}group Role { ${inner} }`)).toMatchObject({ detail, brief });
+  ])('with %s', (inner, sentence, brief) => {
+    expect(answerFor(`${machine('V', '')}group Role { ${inner} }`)).toMatchObject({ sentence, brief });
   });
 });

@@ -8,9 +8,9 @@ import { designFailures } from '../../src/analysis/tolerance/single-faults';
 import { verifyTolerance } from '../../src/analysis/tolerance/verify';
 import { analyzeDesign, verdictOfDesign } from '../../src/presentation/grid/page';
 import { failureVerdicts } from '../../src/presentation/side-bar/verdicts';
+import { verdictView } from '../../src/presentation/stated-verdict';
 import { designVerdict } from '../../src/presentation/tolerance/design-verdict';
 import { verdictOnFailures } from '../../src/presentation/tolerance/single-faults';
-import { verdictView } from '../../src/presentation/tolerance/verdict';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf } from '../support/design';
 
@@ -62,7 +62,7 @@ function verdictsOf(design: string) {
   const cluster = clusterOf(design);
   const failures = runToEnd(designFailures(new FailureSimulator(cluster)));
   const verdict = verdictOnFailures(cluster, failures);
-  return { verdict, sideBar: failureVerdicts(cluster, failures, verdict, () => false) };
+  return { verdict, sideBar: failureVerdicts(cluster, failures, () => false) };
 }
 
 const examples = readdirSync('examples')

@@ -267,8 +267,8 @@ describe('several failures at once', () => {
 
   it.each<readonly [Partial<CombinationChoice>, string, readonly string[]]>([
     [{ failures: 1 }, 'online', []],
-    [{}, 'pending', pairs],
-    [{ words: 'H3' }, 'pending', pairs.slice(1)],
+    [{}, 'failed', pairs],
+    [{ words: 'H3' }, 'failed', pairs.slice(1)],
     [{ kinds: [] }, 'information', []],
     [{ kinds: ['site', 'nonsense'] }, 'information', []],
   ])('%j', (choice, state, columns) => {

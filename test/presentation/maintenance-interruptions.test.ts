@@ -1,6 +1,5 @@
 /** How often and how long a maintenance plan says that a role is interrupted. */
 import { expect, it } from 'vitest';
-import { joinedPeriods } from '../../src/analysis/maintenance/interruptions';
 import { describeInterrupted } from '../../src/presentation/maintenance/sentences';
 
 it.each([
@@ -20,12 +19,4 @@ it.each([
   [[[8, 8], [84]], 'are interrupted at most twice for up to 1 min 24 s'],
 ])('does not add the interruptions of %j s', (seconds, words) => {
   expect(describeInterrupted(seconds.map((lengths) => lengths.map((length) => length * 1000)))).toBe(words);
-});
-
-it.each([
-  ['apart', 20, ['0-10', '20-30']],
-  ['touching', 10, ['0-30']],
-])('orders the periods of two reasons, and joins those that touch: %s', (_, from_ms, expected) => {
-  const outages = [{ periods: [{ from_ms, to_ms: 30 }] }, { periods: [{ from_ms: 0, to_ms: 10 }] }];
-  expect(joinedPeriods(outages).map((period) => `${period.from_ms}-${period.to_ms}`)).toEqual(expected);
 });

@@ -37,7 +37,7 @@ group V { owner = A  virtual_machine V { memory = 8GB  vhd "\\\\FS\\VMs\\v.vhdx"
   it.each([
     ['without tiers', sketch, ['tolerance']],
     ['with tiers', `${sketch}tier T { rto = 1h }\ngroup S { owner = A  tier = T  generic_service Print }`, ['targets']],
-    ['after an amber verdict', sketch.replace('[AD1, AD2]', '[]'), ['singlePoints']],
+    ['after an amber verdict', `${sketch}virtual_machine Lone { host = A  memory = 1GB }`, ['singlePoints']],
     ['not below a red verdict', sketch.replace('B { memory = 64GB', 'B { memory = 4GB'), []],
   ])('is in the side bar once: %s', (_, text, keys) => {
     const { sideBar } = runToEnd(simulateSingleFaults(designOf(text)));
@@ -112,8 +112,8 @@ group W { owner = B  virtual_machine W { memory = 8GB  vhd "C:\\ClusterStorage\\
   });
 
   it.each([
-    ['HV-02', /^No further outage$/, 'green'],
-    ['HV-01', /^P is back after [^;]+$/, 'green'],
+    ['HV-02', /^No further outage$/, 'none'],
+    ['HV-01', /^P is back after [^;]+$/, 'none'],
     ['SAN', /^P stays down$/, 'red'],
   ])('says once that a role is down without a failure, and not in the row of %s', (label, text, mark) => {
     const machines = Object.entries({ P: '2GB', Big: '40GB' }).map(([name, memory]) =>

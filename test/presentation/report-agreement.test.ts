@@ -40,7 +40,7 @@ describe('the report agrees with itself and with the side bar', () => {
       smallDesign(2, ['30@H1', '30@H2']),
       /Plan for updates[^#]*- Open question: How much memory /,
     ],
-    ['a failed scenario at the top', withScenarios, /## To correct\n\nScenario “Bad” failed\./],
+    ['a failed scenario in the headline', withScenarios, /\*\*C survives any one node\. Scenario “Bad” fails\.\*\*/],
     [
       'each scenario',
       withScenarios,
@@ -56,6 +56,6 @@ describe('the report agrees with itself and with the side bar', () => {
     [2, 'Needs 64 GB more memory'],
     [4, '4 nodes are enough'],
   ])('the capacity of %i nodes in the side bar', (nodes, title) => {
-    expect(runToEnd(capacitySummary(clusterOf(smallDesign(nodes, wellPlaced)))).title).toBe(title);
+    expect(runToEnd(capacitySummary(clusterOf(smallDesign(nodes, wellPlaced)))).headline).toBe(title);
   });
 });

@@ -64,7 +64,7 @@ describe('the report of a design', () => {
       'C is not fully online: VM1 does not run even without a failure',
       'red',
     ],
-    ['no node', 'cluster "C" { version = "2022" }', 'C has no nodes', 'amber'],
+    ['no node', 'cluster "C" { version = "2022" }', 'C has no nodes', 'none'],
     [
       'one outside the cluster',
       `${designOf(2, ['4GB'])}\n${localMachine}`,

@@ -163,7 +163,7 @@ describe('the runbook', () => {
 describe('the mark of a report', () => {
   it.each([
     ['online', 'green'],
-    ['offline', 'amber'],
+    ['offline', 'red'],
   ])('with a scenario that expects the role %s is %s', (state, mark) => {
     const scenario = `scenario S {\n at 0s fail node B\n expect Files ${state}\n}`;
     expect(reportOf(`${sound}\n${scenario}`).mark).toBe(mark);

@@ -55,7 +55,8 @@ describe('the verdicts at the default width of the side bar', () => {
   ])('fit, and keep their reservation, with %s', (_, text, expected) => {
     const { final, early } = verdictsOf(text);
     expect(tooLong([...final, ...early])).toEqual([]);
-    expect(`${final[0]?.label} ${final[0]?.description}`.trim()).toBe(expected);
+    const first = final.find(({ key }) => key !== 'doubt');
+    expect(`${first?.label} ${first?.description}`.trim()).toBe(expected);
   });
 
   it.each(['small-business', 'sql-two-sites', 'stretched-sites', 'guests', 'hyper-converged'])(

@@ -14,7 +14,7 @@ import { failuresPage, analyzeDesign } from '../../src/presentation/grid/page';
 import { maintenanceText } from '../../src/presentation/maintenance/text';
 import { failureVerdicts } from '../../src/presentation/side-bar/verdicts';
 import { singleFaultRows, verdictOnFailures } from '../../src/presentation/tolerance/single-faults';
-import { verificationText } from '../../src/presentation/tolerance/text';
+import { verificationText, verifyVerdict } from '../../src/presentation/tolerance/text';
 import { runToEnd } from '../../src/util/slices';
 import { wordsOf } from '../checks/support';
 import { machineOn, stretched } from '../simulation/infrastructure-designs';
@@ -59,7 +59,7 @@ function answersOf(design: string) {
   return {
     verdict,
     rows: singleFaultRows(cluster, failures),
-    sideBar: failureVerdicts(cluster, failures, verdict, () => false),
+    sideBar: failureVerdicts(cluster, failures, () => false),
   };
 }
 
@@ -119,9 +119,9 @@ describe('the verdict on a design with sites', () => {
   ])('says what verify leaves out with the kinds %s', (kinds, sentence) => {
     const simulator = new FailureSimulator(clusterOf(sql));
     const verification = runToEnd(verifyTolerance(simulator, { failures: 1, kinds, ordered: false }));
-    expect(/--kinds (.*)\./.exec(layOut(verificationText(simulator, verification, undefined, 'a')))?.[1]).toBe(
-      sentence,
-    );
+    const verified = { verification, questions: [] };
+    const text = verificationText(simulator, verified, verifyVerdict(simulator.cluster, verified), 'a');
+    expect(/--kinds (.*)\./.exec(layOut(text))?.[1]).toBe(sentence);
   });
 
   it.each([

@@ -71,7 +71,11 @@ it.each([
   ]);
 });
 
-it('a scenario that is cut off after its last expectation is not tested', () => {
+it.each([
+  [{ events: 4 }, { kind: 'cut_off' }],
+  [{ until_ms: hour - 1000 }, { kind: 'cut_off' }],
+  [{ until_ms: hour + 1000 }, undefined],
+])('a scenario that is cut off after its last expectation: %j | not tested: %j', (limit, expected) => {
   const [cluster, { input }] = runOf(design, 'at 0s pause node B; expect cluster running at 1m; at 1h fail node A');
-  expect(untestedScenario(cluster, simulate(cluster, { ...input, events: 4 }))).toEqual({ kind: 'cut_off' });
+  expect(untestedScenario(cluster, simulate(cluster, { ...input, ...limit }))).toEqual(expected);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { designDoubts } from '../../src/analysis/verdict/doubts';
 import { checkDesign } from '../../src/checks/check';
-import { startWarnings } from '../../src/checks/start-warnings';
 import type { Design } from '../../src/model/design';
 import { isConnected } from '../../src/model/networks';
 import { endState } from '../../src/run/state';
@@ -12,6 +12,7 @@ const start = 'cluster C { version = "2022"  quorum { witness = "account" } }';
 
 describe('an address that a finding rejects', () => {
   const stateOfAddress = ({ cluster }: Design) => endState(runOf(cluster, [])).get('resource', 'IP', 'state');
+  const doubtsOf = ({ cluster }: Design) => designDoubts(cluster).map(({ code }) => code);
 
   it.each([
     ['"10.0.1.51"', 'network/address-outside-subnet'],
@@ -28,13 +29,13 @@ describe('an address that a finding rejects', () => {
       group Other { ip_address Used { address = "10.0.0.50" } }
       group G { ip_address IP { address = ${address} }  network_name N { depends_on = IP } }`);
     expect(stateOfAddress(design)).toBe('failed');
-    expect(startWarnings(design.cluster)).toEqual([]);
+    expect(doubtsOf(design)).not.toContain('may_not_start');
     const fixed = editedDesign(
       design,
       checkDesign(design).find((finding) => finding.code === code)?.fixes[0]?.edits ?? [],
     );
     expect(stateOfAddress(fixed)).toBe('online');
-    expect(startWarnings(fixed.cluster)).toEqual([]);
+    expect(doubtsOf(fixed)).toEqual([]);
   });
 });
 

@@ -8,6 +8,8 @@ import { maintenanceQuestions } from '../../src/analysis/questions/maintenance';
 import { verificationQuestions } from '../../src/analysis/questions/survival';
 import { targetQuestions } from '../../src/analysis/questions/targets';
 import { factsOf, figureNames, targetsOfDesign } from '../../src/analysis/targets/misses';
+import type { TargetsVerdict } from '../../src/analysis/targets/targets';
+import { targetsWithDoubts } from '../../src/analysis/targets/verdict';
 import { verifyRequired } from '../../src/analysis/tolerance/required';
 import type { Cluster } from '../../src/model/cluster';
 import { questionViews } from '../../src/presentation/questions/view';
@@ -17,7 +19,8 @@ import { runToEnd } from '../../src/util/slices';
 
 const usual = {
   witness: 'account',
-  domain: 'domain_controllers = []',
+  /** The design lists its domain controllers. */
+  listsDomain: true,
   nodeGb: 128,
   /** The startup memory of WEB. It can grow to `maximumGb`. */
   webGb: 8,
@@ -39,13 +42,21 @@ const usual = {
 
 export type GuessingOptions = Partial<typeof usual>;
 
+/** Storage Replica and SMB shares need a domain. Its controllers fail neither together nor with a node. */
+export const remoteControllers = `site North
+site South
+server AD1 { site = North  boot_time = 1m }
+server AD2 { site = South  boot_time = 1m }`;
+
 /** Two sites with one node each. As it is, it has so much to spare that no guess matters. */
 export function guessingDesign(options: GuessingOptions = {}): string {
   const values = { ...usual, ...options };
   const tiers = { Web: values.webRto, App: values.appRto, Sql: values.sqlRto, Name: values.nameRto };
-  return `cluster C { version = "2025"  auto_balancer_mode = off  ${values.domain}  quorum { witness = "${values.witness}" } }
+  const domain = values.listsDomain ? 'domain_controllers = [AD1, AD2]' : '';
+  return `cluster C { version = "2025"  auto_balancer_mode = off  ${domain}  quorum { witness = "${values.witness}" } }
 site East
 site West
+${values.listsDomain ? remoteControllers : ''}
 network EastLAN { subnet = "10.1.0.0/24"  site = East }
 network WestLAN { subnet = "10.2.0.0/24"  site = West }
 network Heartbeat { role = cluster }
@@ -67,9 +78,15 @@ group AG {
   ip_address IP1 { address = "10.1.0.9" }
   ip_address IP2 { address = "10.2.0.9" }
   network_name Listener { depends_on = IP1 or IP2  ${values.name} }
+  # hacluster-disable-next-line replica/cluster-instance -- The replicas are in stand-alone instances.
   availability_group Sales { depends_on = Listener  replica E  replica W }
 }
 `;
+}
+
+function metIn(targets: TargetsVerdict | undefined): string[] {
+  const met = (targets?.results ?? []).filter(({ status }) => status === 'met');
+  return met.map(({ holder, scope }) => `${holder.name} ${scope}`);
 }
 
 /** Returns the answers of `verify` and `targets`, each with its questions. */
@@ -80,9 +97,9 @@ export function answersOf(cluster: Cluster) {
   return {
     survives: verification.counterexamples.length === 0,
     survivedFailures: verification.survived,
-    met: (targets?.results ?? [])
-      .filter(({ status }) => status === 'met')
-      .map(({ holder, scope }) => `${holder.name} ${scope}`),
+    met: metIn(targets),
+    /** Those that an answer shows as met. */
+    metWithoutDoubt: metIn(targets && targetsWithDoubts(cluster, targets)),
     /** Returns the targets that are unknown for lack of an attribute. */
     unknownWithout: (attribute: string) =>
       (targets?.results ?? [])
@@ -100,7 +117,7 @@ export function answersOf(cluster: Cluster) {
       return questionViews(cluster, runToEnd(verificationQuestions(cluster, verification)));
     },
     get ofTargets() {
-      return questionViews(cluster, runToEnd(targetQuestions(simulator, targets, [])));
+      return questionViews(cluster, runToEnd(targetQuestions(simulator, targets)));
     },
   };
 }

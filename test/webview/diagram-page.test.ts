@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { GreenState } from '../../src/protocol/pages';
 import { shapeAfterKey } from '../../webview/diagram/navigation';
 import { wrongCable } from '../diagram/cabled-designs';
 import { twelveApplications } from '../diagram/twelve-applications';
@@ -82,7 +83,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
       detail: '',
       action: '',
     } as const;
-    const verdict = { state: 'online', title: 'Old', detail: '' };
+    const verdict = { state: 'online' as GreenState, title: 'Old', detail: '' };
     await send(page, { type: 'singleFaults', revision: 0, faults: { ...faults, verdict } });
     await send(page, { type: 'partialFaults', revision: 1, rows: [row] });
     await page.getByText('simulating…').waitFor();

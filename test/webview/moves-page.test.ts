@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { moveResultLetter, moveDetails, moveRowsInSlices, emptyMoveTable } from '../../src/presentation/moves';
+import {
+  moveResultLetter,
+  moveDetails,
+  moveRowsInSlices,
+  emptyMoveTable,
+  verdictOnMoves,
+} from '../../src/presentation/moves';
 import type { FromMovesPage, MoveTable, ToMovesPage } from '../../src/protocol/moves';
 import { describeUnverified, initialMovesState, verdictAt } from '../../webview/moves/state';
 import { cellAfter, type CellAt } from '../../webview/shared/Grid';
@@ -35,7 +41,8 @@ const tried = [...moveRowsInSlices(cluster)].map((one) => ({
 }));
 const last = tried.at(-1);
 if (!last) throw new Error('Nothing was tried.');
-const done: ToMovesPage = { ...last, first: table.rows.length, rows: [], state: 'done' };
+const judged = { ...last.progress, verdict: verdictOnMoves(cluster, last.progress) };
+const done: ToMovesPage = { ...last, progress: judged, first: table.rows.length, rows: [], state: 'done' };
 
 /** A table of the maximum size, and its cells. */
 function large(): { readonly table: MoveTable; readonly cells: ToMovesPage } {
@@ -51,7 +58,12 @@ function large(): { readonly table: MoveTable; readonly cells: ToMovesPage } {
     if (row % 1000 === 999) cells[63] = 'd';
     return cells.join('');
   };
-  const progress = { done: 504_000, total: 504_000, run: 10_012, failed: 8, failedRows: 8 };
+  const verdict = {
+    state: 'failed',
+    title: '8 of 8,000 roles do not start on every possible owner',
+    detail: '',
+  } as const;
+  const progress = { done: 504_000, total: 504_000, run: 10_012, failed: 8, failedRows: 8, verdict };
   return {
     table: { ...table, nodes: wide, rows },
     cells: { type: 'tried', id: 1, first: 0, rows: rows.map((_, row) => letters(row)), progress, state: 'done' },

@@ -2,7 +2,7 @@
 import { presentEdits } from '../../src/presentation/changes/edits';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { presentMachineTable } from '../../src/presentation/machine-table/table';
-import { emptyMoveTable, moveRowsInSlices } from '../../src/presentation/moves';
+import { emptyMoveTable, moveRowsInSlices, verdictOnMoves } from '../../src/presentation/moves';
 import { compareRuns } from '../../src/presentation/timeline/branch';
 import {
   compareRequest,
@@ -98,7 +98,10 @@ function failures(of: string): readonly object[] {
 
 function moves(text: string): readonly object[] {
   const { cluster } = designOf(text);
-  const rows = [...moveRowsInSlices(cluster)].map((row) => ({ ...row, type: 'tried', id: 1, state: 'done' }));
+  const rows = [...moveRowsInSlices(cluster)].map((row) => {
+    const progress = { ...row.progress, verdict: verdictOnMoves(cluster, row.progress) };
+    return { ...row, progress, type: 'tried', id: 1, state: 'done' };
+  });
   return [{ type: 'table', table: emptyMoveTable(cluster, 1) }, ...rows];
 }
 

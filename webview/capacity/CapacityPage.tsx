@@ -65,11 +65,6 @@ function Fields({ hosts, act }: PartProps & { readonly hosts: CapacityHosts }): 
   );
 }
 
-/** An answer without a size is not a warning. */
-function verdictOf({ verdict, isSized }: CapacityHosts) {
-  return isSized || verdict.state === 'failed' ? verdict : { ...verdict, state: 'information' };
-}
-
 /** Shows what is needed first, and the other answers as they arrive. */
 export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
   const [shown, change] = usePlan(host);
@@ -101,7 +96,7 @@ export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
     <PlanPage
       host={host}
       shown={shown}
-      verdict={hosts && verdictOf(hosts)}
+      verdict={hosts?.verdict}
       waiting="Simulating the loss of each node…"
       part="hosts"
       questions={{ questions: hosts?.questions }}

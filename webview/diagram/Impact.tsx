@@ -11,7 +11,7 @@ import type { PanelAction } from './state';
 
 type Act = (action: PanelAction) => void;
 
-const icons = { green: 'present', amber: 'warning', red: 'error' } as const;
+const icons = { none: 'information', green: 'present', amber: 'warning', red: 'error' } as const;
 
 /** The panel finds the cards of the diagram by `data-id`, so these cards must not have it. */
 function asPicture(drawing: Tree): Tree {

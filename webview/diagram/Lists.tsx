@@ -16,13 +16,14 @@ import type { SendFromPanel } from './host';
 import { shownFaults, type PanelState } from './state';
 
 const markIcons: Readonly<Record<SingleFaultRow['mark'], IconName>> = {
+  none: 'information',
   green: 'present',
   amber: 'warning',
   red: 'error',
 };
 
 function isHarmless({ outcome, mark }: SingleFaultRow): boolean {
-  return outcome === 'keepsRunning' && mark === 'green';
+  return outcome === 'keepsRunning' && (mark === 'green' || mark === 'none');
 }
 
 /** A failover is what most users want to see first, and a small window only has space for a few rows. */
@@ -92,7 +93,7 @@ export function SingleFaultList({
                 )}
               </span>
               <span class="with-icon">
-                <Icon name="present" />
+                <Icon name={markIcons[harmless[0]?.mark ?? 'none']} />
                 {commonText ?? 'No outage'}
               </span>
             </button>

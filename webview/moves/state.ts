@@ -7,11 +7,10 @@ import type {
   MoveVerdict,
   ToMovesPage,
 } from '../../src/protocol/moves';
-import { verdictLetter, verdictIndex } from '../../src/protocol/pages';
+import { verdictLetter, verdictIndex, type PageVerdictView } from '../../src/protocol/pages';
 import { distinct, groupBy } from '../../src/util/arrays';
-import { formatCount, formatNumber, paragraph } from '../../src/util/text';
+import { formatCount, formatNumber } from '../../src/util/text';
 import type { CellAt } from '../shared/Grid';
-import type { PageVerdict } from '../shared/parts';
 import { initialTableState, reduceTable, type TableAction, type TableState } from '../shared/table-state';
 
 /** The results, and the selection and filters of the user. */
@@ -91,33 +90,17 @@ export function rowsShown({ table, rows, onlyFailed, words }: MovesState): reado
   return left;
 }
 
-/** Returns the verdict for the moves that have been verified so far. */
-export function movesVerdict({ progress, work, table }: MovesState): PageVerdict {
+/** Returns the verdict, or says how far the moves have been verified. */
+export function movesVerdict({ progress, work }: MovesState): PageVerdictView {
   if (!progress) return { state: 'queued', title: 'Reading the design…', detail: '' };
   if (typeof work === 'object') return { state: 'failed', title: 'Could not verify the moves', detail: work.problem };
-  const { done, total, failed, failedRows } = progress;
-  const roles = formatCount(table?.rows.length ?? 0, 'role');
-  const fail = failed === 1 ? 'fails' : 'fail';
+  const { done, total, failed, verdict } = progress;
+  if (verdict) return verdict;
   const verified = `${formatNumber(done)} of ${formatCount(total, 'move')} verified`;
-  const whole = failed === 0 ? `${verified}.` : `${formatNumber(failed)} of ${formatCount(total, 'move')} ${fail}.`;
-  const part = failed === 0 ? `${verified}.` : `${verified}, of which ${formatNumber(failed)} ${fail}.`;
-  const detail = paragraph(done < total ? part : whole, table?.ignored && `${table.ignored}.`);
-  if (work === 'working') return { state: 'queued', title: 'Verifying moves…', detail };
+  const detail =
+    failed === 0 ? `${verified}.` : `${verified}, of which ${formatNumber(failed)} ${failed === 1 ? 'fails' : 'fail'}.`;
   if (work === 'stopped') return { state: 'paused', title: 'Stopped before the end', detail };
-  if (total === 0)
-    return { state: 'offline', title: 'No move to verify', detail: 'No role has another possible owner.' };
-  if (failed === 0)
-    return {
-      state: table?.ignored ? 'pending' : 'online',
-      title: 'Every role starts on each of its possible owners',
-      detail,
-    };
-  const verb = failedRows === 1 ? 'does' : 'do';
-  return {
-    state: 'failed',
-    title: `${formatNumber(failedRows)} of ${roles} ${verb} not start on every possible owner`,
-    detail,
-  };
+  return { state: 'queued', title: 'Verifying moves…', detail };
 }
 
 /** Returns the signs that the table has, each with its meaning. All failures share one sign. */

@@ -15,14 +15,16 @@ const marks = {
   red: { icon: 'error', label: 'Failure' },
 } as const;
 
-function Mark({ mark }: Pick<RemedyView, 'mark'>): VNode | null {
-  if (mark === 'none') return null;
-  const { icon, label } = marks[mark];
+function Sign({ icon, label }: (typeof marks)[keyof typeof marks]): VNode {
   return (
     <span class="remedy-mark" role="img" aria-label={label}>
       <Icon name={icon} size={14} />
     </span>
   );
+}
+
+function Mark({ mark }: Pick<RemedyView, 'mark'>): VNode | null {
+  return mark === 'none' ? null : <Sign {...marks[mark]} />;
 }
 
 export type RemedyAction = 'showRemedy' | 'applyRemedy' | 'pointAtRemedy';
@@ -59,7 +61,7 @@ function Outcome({ remedy, isStopped, isOpen, onToggle }: OutcomeProps): VNode {
       </p>
       {sideEffects && (
         <p>
-          <Mark mark="amber" />
+          <Sign {...marks.amber} />
           {withUnbrokenFigures(isOpen ? sideEffects.text : sideEffects.headline)}{' '}
           <LinkButton onClick={onToggle}>{isOpen ? 'Less' : 'More'}</LinkButton>
         </p>

@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import { withUnbrokenFigures } from '../../src/diagram/paint/text';
 import type { Refusal } from '../../src/protocol/jobs';
-import type { SettingLink } from '../../src/protocol/pages';
+import type { PageVerdictView } from '../../src/protocol/pages';
 import { formatCount } from '../../src/util/text';
 import { SettingLinks } from './SettingLinks';
 import { IconButton, LinkButton } from './controls';
@@ -11,14 +11,6 @@ import { Icon } from './icons';
 import { StateGlyph } from './drawing';
 import { useKeptHeight } from './waiting';
 import './parts.css';
-
-/** The answer of a page. `state` is that of a glyph; `pending` stands for a warning. */
-export interface PageVerdict {
-  readonly state: string;
-  readonly title: string;
-  readonly detail: string;
-  readonly links?: readonly SettingLink[];
-}
 
 /** What follows a verdict later, and therefore further down on the page. */
 export interface LaterParts {
@@ -56,7 +48,7 @@ function LaterLine({ questions, hasRemedies, links, onQuestions }: LaterParts): 
 }
 
 interface VerdictLineProps {
-  readonly verdict: PageVerdict;
+  readonly verdict: PageVerdictView;
   readonly later?: LaterParts | undefined;
 }
 

@@ -1,11 +1,12 @@
 /** The frame of the planning pages whose answers follow the design. */
 import type { ComponentChildren, VNode } from 'preact';
+import type { PageVerdictView } from '../../src/protocol/pages';
 import type { PlanPart } from '../../src/protocol/planning';
 import type { RemedyQuestion } from '../../src/protocol/remedies';
 import { PageRemedies } from './PageRemedies';
 import { Icon } from './icons';
 import type { PlanHost, PlanState } from './plan-state';
-import { uncheckedState, VerdictLine, WorkStatus, type LaterParts, type PageVerdict } from './parts';
+import { uncheckedState, VerdictLine, WorkStatus, type LaterParts } from './parts';
 import { countQuestions, Questions, type QuestionsProps } from './Questions';
 import { Calculated, useLastComplete } from './waiting';
 import './planning.css';
@@ -14,7 +15,7 @@ interface PlanPageProps {
   readonly host: PlanHost;
   readonly shown: PlanState;
   /** The sentence that opens the page; undefined until it has been calculated. */
-  readonly verdict: PageVerdict | undefined;
+  readonly verdict: PageVerdictView | undefined;
   /** The text that is shown until then. */
   readonly waiting: string;
   /** Set if a red verdict of the page has remedies. */
@@ -57,7 +58,7 @@ export function PlanFrame({ host, shown, hasAnswer, children }: PlanFrameProps):
 }
 
 /** Returns what a page says in place of its verdict. */
-export function placeholderOf({ refused, isStopped }: PlanState, waiting: string): PageVerdict {
+export function placeholderOf({ refused, isStopped }: PlanState, waiting: string): PageVerdictView {
   if (refused !== undefined) return { state: 'pending', title: 'The design cannot be planned yet', detail: refused };
   return { state: isStopped ? 'paused' : 'queued', title: isStopped ? 'Stopped before the end' : waiting, detail: '' };
 }

@@ -170,9 +170,9 @@ export function Result({ run, remedies, send, more }: ResultProps): VNode {
     <div class="result">
       {notes.length > 0 && (
         <ul class="rows notes">
-          {notes.map(({ mark, text }) => (
+          {notes.map(({ kind, text }) => (
             <li key={text}>
-              {mark === 'red' ? <StateGlyph state="failed" /> : <Icon name="warning" />}
+              {kind === 'outage' ? <StateGlyph state="failed" /> : <Icon name="warning" />}
               <span>{text}</span>
             </li>
           ))}

@@ -5,6 +5,7 @@ import { reactionTimeOf } from '../../model/tiers';
 import { memberOfSubject } from '../../run/applications';
 import type { Run, Subject } from '../../run/trace';
 import { subjectKey } from '../../run/trace';
+import { causedOutages } from '../failures/caused-outages';
 import type { Fault } from '../failures/faults';
 import { timeAfter, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
 import { RecoveryPlan } from '../recovery/plan/plan';
@@ -27,21 +28,15 @@ export interface ExpectedDowntime {
   readonly contributions: readonly DowntimeContribution[];
 }
 
-/** Returns the total outage of each subject in ms, by its key. An outage that does not end counts until `end_ms`. */
-function outageLengths({ outages }: Pick<Run, 'outages'>, end_ms: number): ReadonlyMap<string, number> {
+/** Returns the total of the caused outages of each subject in ms, by its key. One that does not end counts until `end_ms`. */
+function outageLengths({ atRest }: FailureSimulator, run: Run, end_ms: number): ReadonlyMap<string, number> {
   const lengths = new Map<string, number>();
-  for (const { subject, from_ms, to_ms } of outages)
+  for (const { subject, from_ms, to_ms } of causedOutages(run.outages, atRest.run.outages))
     lengths.set(
       subjectKey(subject),
       (lengths.get(subjectKey(subject)) ?? 0) + Math.max(0, (to_ms ?? end_ms) - from_ms),
     );
   return lengths;
-}
-
-/** Returns the same for the part of a run before `time_ms`. */
-function outageLengthsBefore({ outages }: Run, time_ms: number): ReadonlyMap<string, number> {
-  const shortened = outages.map((outage) => ({ ...outage, to_ms: Math.min(outage.to_ms ?? time_ms, time_ms) }));
-  return outageLengths({ outages: shortened }, time_ms);
 }
 
 /** A plan counts a virtual machine until its last workload serves. Returns by how many ms it, or a workload, is back sooner. */
@@ -60,8 +55,6 @@ export class DowntimeEstimate {
   readonly #contributions = new Map<string, DowntimeContribution[]>();
   readonly #reaction_ms: number;
   readonly #downAnyway: ReadonlySet<string>;
-  readonly #lengthsAtRest: ReadonlyMap<string, number>;
-  readonly #lengthsBeforeFault: ReadonlyMap<string, number>;
   /** By the key of the fault. */
   readonly #alone = new Map<string, readonly SingleFailure[]>();
 
@@ -72,8 +65,6 @@ export class DowntimeEstimate {
   ) {
     this.#reaction_ms = reactionTimeOf(simulator.cluster);
     this.#downAnyway = new Set([...downAtEnd(simulator.atRest.run), ...simulator.atRest.down.map(subjectKey)]);
-    this.#lengthsAtRest = outageLengths(simulator.atRest.run, 0);
-    this.#lengthsBeforeFault = outageLengthsBefore(simulator.atRest.run, start_ms);
     for (const key of this.#downAnyway)
       this.#add(key, { faults: [], downtime_ms: year_ms, times: 0, needsAdministrator: false });
   }
@@ -115,7 +106,8 @@ export class DowntimeEstimate {
     const { fault, mtbf_ms, mttr_ms } = rated;
     const contributions: Contributions = new Map();
     const found = yield* timedRecovery(simulator, outcome, progress);
-    const [down, untilRecovery] = [downAtEnd(outcome.run), found && outageLengths(found.run, Infinity)];
+    const down = downAtEnd(outcome.run);
+    const untilRecovery = found && outageLengths(simulator, found.run, Infinity);
     const times = year_ms / mtbf_ms;
     const add = (key: string, each_ms: number, needsAdministrator: boolean): void => {
       const added = { faults: [fault], downtime_ms: each_ms * times, times, needsAdministrator };
@@ -132,11 +124,8 @@ export class DowntimeEstimate {
       }
       const recovered = (down.has(key) ? untilRecovery?.get(key) : undefined) ?? Infinity;
       const isSooner = recovered < length;
-      // The time for which a fault keeps a subject down counts in full, also if the subject would have started late.
-      const withoutFault = down.has(key) ? this.#lengthsBeforeFault : this.#lengthsAtRest;
-      const each_ms = Math.min(recovered, length) - (withoutFault.get(key) ?? 0);
       isRecovered ||= isSooner;
-      add(key, each_ms, waits || isSooner);
+      add(key, Math.min(recovered, length), waits || isSooner);
     }
     if (isRecovered) for (const name of dataAtRiskAfter(outcome, found?.steps ?? [])) this.dataAtRisk.add(name);
     // What the steps preempt is down until the repair.
@@ -192,7 +181,7 @@ export class DowntimeEstimate {
     const repair_ms = this.start_ms + mttr_ms;
     const run = runWithRepair(this.simulator, outcome, mttr_ms);
     const waiting = run.bounded ? new Set() : downAtEnd(run);
-    return [...outageLengths(run, repair_ms)].map(([key, length]) => {
+    return [...outageLengths(this.simulator, run, repair_ms)].map(([key, length]) => {
       const waits = waiting.has(key);
       return [key, { length: length + (waits ? this.#reaction_ms : 0), waits }];
     });

@@ -26,11 +26,12 @@ import { availabilityGroupOf } from '../../model/replicas';
 import { isOffByDesign } from '../../run/applications';
 import { distinct, groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import { type Fault, faultAction, isRedundant } from '../failures/faults';
+import { type Fault, faultAction } from '../failures/faults';
 import type { RecoveryCase, RecoveryColumn } from '../grid/recovery-table';
 import type { Counterparts } from './counterparts';
 import { commonKinds } from './recoveries';
-import { type FailureKind, kindOfFailure, type TabledDesign } from './worst-recoveries';
+import { type FailureKind, kindOfFailure } from './same-failures';
+import type { TabledDesign } from './worst-recoveries';
 
 /** Members that can replace each other: an `or` in `needs`, an NLB cluster, a guest role, or the domain controllers. */
 export interface AlternativeSet {
@@ -233,12 +234,12 @@ function commonDisksOf(cluster: Cluster, { need }: AlternativeSet): readonly Dis
   return disks.filter((disk) => !areNeedsMet(cluster, [need], (element) => element === disk));
 }
 
-/** The recovery table has no column for a redundant disk, such as a volume of a pool, so `stoppedSets` cannot find these. */
-export function newCommonDisks(counterparts: Counterparts): readonly CommonDisk[] {
+/** Finds those among the disks that are not tried, such as the volumes of two designs with pools. `stoppedSets` finds the others. */
+export function newCommonDisks({ cells }: TabledDesign, counterparts: Counterparts): readonly CommonDisk[] {
   const { before, after } = counterparts;
   return setsOf(after).flatMap((set) => {
     const old = matchingSet(set, before, counterparts);
-    const disk = commonDisksOf(after, set).find(({ name, key }) => isRedundant(after, { kind: 'disk', name, key }));
+    const disk = commonDisksOf(after, set).find(({ key }) => cells.redundant.some((fault) => fault.key === key));
     return old && disk && commonDisksOf(before, old).length === 0 ? { set, disk } : [];
   });
 }

@@ -5,6 +5,7 @@ import type { Scenario } from '../../model/elements';
 import { memoizeSlices } from '../../util/memoize';
 import { mapProgress } from '../../util/slices';
 import type { Outcome } from '../failures/outcome';
+import { recoveryTableOf } from '../grid/recovery-table';
 import type { Work } from '../progress';
 import { simulatorOf } from '../result/result';
 import { runScenarioInSlices, type ScenarioAttempt } from '../scenarios';
@@ -12,9 +13,8 @@ import { targetsOfDesign } from '../targets/misses';
 import type { TargetResult } from '../targets/targets';
 import { verifyRequired } from '../tolerance/required';
 import { checkedDesignOf, type ElementFinding, findingsOfSimulations } from './findings';
-import { type TabledDesign, tabledDesignOf } from './worst-recoveries';
 
-export interface Assessment extends TabledDesign {
+export interface Assessment {
   readonly findings: readonly ElementFinding[];
   /** The required failures that are not survived. */
   readonly counterexamples: readonly Outcome[];
@@ -36,8 +36,9 @@ export const assessmentOf = memoizeSlices(function* (design: Design): Work<Asses
     scenarios.set(scenario, yield* mapProgress(runScenarioInSlices(cluster, scenario), () => progress));
   }
   const verification = yield* verifyRequired(simulator, { failures: undefined, kinds: undefined, ordered: false });
+  // The runs of the table also judge the targets.
+  yield* recoveryTableOf(cluster);
   return {
-    ...(yield* tabledDesignOf(cluster)),
     targets: (yield* targetsOfDesign(simulator))?.results ?? [],
     findings: [...checked.shown, ...(yield* findingsOfSimulations(design, checked))],
     counterexamples: verification.counterexamples,

@@ -7,8 +7,15 @@ import type { FailureGrid, GridColumn } from '../grid/grid';
 import { tableServices } from '../grid/recovery-table';
 import { Counterparts } from './counterparts';
 
-/** For each column of the newer grid: the services whose cell has changed, with the earlier cell if they were affected. */
-export type ChangedCells = ReadonlyMap<GridColumn, ReadonlyMap<Member, GridCell | undefined>>;
+/** What the older grid says in the place of a cell. */
+export interface EarlierCell {
+  readonly old: GridCell | undefined;
+  /** Whether it has the service, and all of the column. Only then does the lack of a cell mean that it kept running. */
+  readonly wasTried: boolean;
+}
+
+/** For each column of the newer grid: the services whose cell has changed. */
+export type ChangedCells = ReadonlyMap<GridColumn, ReadonlyMap<Member, EarlierCell>>;
 
 /** `looksSame` decides which differences count. A cell is undefined if its service keeps running. */
 export function findChangedCells(
@@ -19,19 +26,23 @@ export function findChangedCells(
   const counterparts = new Counterparts(before.cluster, after.cluster);
   const oldColumns = new Map(before.columns.map((column) => [column.key, column]));
   const services = new Set(tableServices(after.cluster));
-  const changed = new Map<GridColumn, Map<Member, GridCell | undefined>>();
+  const changed = new Map<GridColumn, Map<Member, EarlierCell>>();
   for (const column of after.columns) {
     const oldFaults = column.faults.map((fault) => ({
       ...fault,
       key: counterparts.keyOfFault(after.cluster, fault) ?? fault.key,
     }));
-    const oldCells = oldColumns.get(faultsKey(oldFaults) || column.key)?.cells;
+    const oldColumn = oldColumns.get(faultsKey(oldFaults) || column.key);
+    const oldCells = oldColumn?.cells;
+    // A grid only has the column without a failure if something is down in it.
+    const isOldComplete = oldColumn ? !oldColumn.gap : column.kind === 'at_rest';
     const onceAffected = [...(oldCells?.keys() ?? [])].flatMap((service) => counterparts.of(service) ?? []);
-    const ofColumn = new Map<Member, GridCell | undefined>();
+    const ofColumn = new Map<Member, EarlierCell>();
     for (const service of distinct([...column.cells.keys(), ...onceAffected])) {
       const counterpart = counterparts.of(service);
       const old = counterpart && oldCells?.get(counterpart);
-      if (services.has(service) && !looksSame(old, column.cells.get(service))) ofColumn.set(service, old);
+      const wasTried = isOldComplete && counterpart !== undefined;
+      if (services.has(service) && !looksSame(old, column.cells.get(service))) ofColumn.set(service, { old, wasTried });
     }
     if (ofColumn.size > 0) changed.set(column, ofColumn);
   }

@@ -16,6 +16,7 @@ import type { TargetResult } from '../targets/targets';
 import { isRequired } from '../tolerance/required';
 import { stoppedSets } from './alternatives';
 import { lackingProtections, otherSide, type SafetyComparison, type Side, type Weakness } from './safer';
+import type { Safety } from './safety';
 import type { Assessment } from './assessment';
 import type { Counterparts } from './counterparts';
 import type { Drawback } from './effect';
@@ -24,12 +25,13 @@ import { AddedCopies } from './added-copies';
 import { nightDrawbacks } from './patch-nights';
 import { weakerVolumes } from './resiliency';
 import { alikeRecoveries, countsAsWorse, isUnrecoverable, worseRecoveries, type WorseRecovery } from './recoveries';
-import { type FailureKind, kindOfFailure } from './worst-recoveries';
+import { type FailureKind, kindOfFailure } from './same-failures';
+import type { TabledDesign } from './worst-recoveries';
 
 /** `side` is that of `own` in the comparison. */
 export interface ComparedDesigns {
-  readonly own: Assessment;
-  readonly other: Assessment;
+  readonly own: Assessment & TabledDesign;
+  readonly other: Assessment & TabledDesign;
   readonly side: Side;
   readonly counterparts: Counterparts;
   readonly comparison: SafetyComparison;
@@ -37,8 +39,17 @@ export interface ComparedDesigns {
   readonly nights: Readonly<Record<Side, PatchNight>> | undefined;
 }
 
-/** Returns one failure of each kind that `own` must survive but does not, unless `other` has the same problem. */
-function requiredFailures({ own, other }: ComparedDesigns): readonly Outcome[] {
+/** Checks whether a design survives as many failures of the same kind, or has no such element to lose. */
+function survivesSameKind({ verdicts }: Safety, { faults }: Outcome): boolean {
+  const verdict = verdicts.find(({ kind, count }) => kind === faults[0]?.kind && count === faults.length);
+  return !verdict || verdict.result === 'survived' || verdict.result === 'none';
+}
+
+/**
+ * Returns one failure of each kind that `own` must survive but does not, unless `other` has the same problem. One of the
+ * old design only counts if the new design is known to survive it.
+ */
+function requiredFailures({ own, other, side, comparison }: ComparedDesigns): readonly Outcome[] {
   const kindOf = ({ faults }: Outcome) => faults[0]?.kind;
   const failsInBoth = (outcome: Outcome): boolean =>
     other.counterexamples.some(
@@ -46,7 +57,9 @@ function requiredFailures({ own, other }: ComparedDesigns): readonly Outcome[] {
         known.faults.length === 0 ||
         (kindOf(known) === kindOf(outcome) && known.faults.length <= outcome.faults.length),
     );
-  return unique(own.counterexamples, kindOf).filter((outcome) => !failsInBoth(outcome));
+  return unique(own.counterexamples, kindOf)
+    .filter((outcome) => !failsInBoth(outcome))
+    .filter((outcome) => side === 'b' || survivesSameKind(comparison.b, outcome));
 }
 
 const gravityOfStatus: Readonly<Record<TargetStatus, number>> = { met: 0, unknown: 1, missed: 2, unrecoverable: 2 };

@@ -30,6 +30,7 @@ import { countsAsWorse, hasLongerDowntime, newUnrecoverable } from './recoveries
 import { maxMachinesOfPatchNight, patchNightOf } from '../grid/patch-night';
 import { tableServices } from '../grid/recovery-table';
 import { loweredRequirements, targetsLostWithNeeds } from './requirements';
+import { tabledDesignOf } from './worst-recoveries';
 
 /** A pair with another name and other figures is a replacement, and is named on both sides. */
 function servicesOnlyIn(own: Cluster, other: Cluster, counterparts: Counterparts): readonly Member[] {
@@ -162,8 +163,8 @@ export function* findEffects(
   if (!oldChecks.canSimulate || !newChecks.canSimulate)
     return effectsWithoutSimulation(oldChecks, newChecks, counterparts);
 
-  const old = yield* assessmentOf(before);
-  const current = yield* assessmentOf(after);
+  const old = { ...(yield* assessmentOf(before)), ...(yield* tabledDesignOf(before.cluster, counterparts)) };
+  const current = { ...(yield* assessmentOf(after)), ...(yield* tabledDesignOf(after.cluster, counterparts)) };
   const comparison = yield* compareSafety(before.cluster, after.cluster);
   const isLarge = [before, after].some(({ cluster }) => cluster.virtualMachines.all.length > maxMachinesOfPatchNight);
   const skipsNight = isLarge && skipsLargePatchNight === true;
@@ -185,7 +186,7 @@ export function* findEffects(
   const worse: readonly WorseEffect[] = [
     ...drawbacks.filter(isWorse),
     ...newUnrecoverable(current, counterparts).map((lost) => ({ type: 'new_unrecoverable', ...lost }) as const),
-    ...newCommonDisks(counterparts).map((common) => ({ type: 'common_disk', ...common }) as const),
+    ...newCommonDisks(current, counterparts).map((common) => ({ type: 'common_disk', ...common }) as const),
     ...(undeclared.length > 0 ? [{ type: 'undeclared', kinds: undeclared } as const] : []),
     ...lowered,
   ];

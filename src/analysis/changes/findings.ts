@@ -1,9 +1,10 @@
 /** Compares the errors and warnings of two designs, by their codes and elements. */
 import { checkEachElement } from '../../checks/check';
-import { blocksDesign } from '../../checks/codes';
+import { blocksDesign, repeatsVerdict } from '../../checks/codes';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
+import { statesTolerance } from '../../model/must-survive';
 import { groupBy } from '../../util/arrays';
 import { memoize, memoizeSlices } from '../../util/memoize';
 import { mapProgress } from '../../util/slices';
@@ -47,7 +48,6 @@ const graveWarnings: ReadonlySet<string> = new Set([
   'replica/primary-manual',
   'replica/vote-missing',
   'storage/pool-overfull',
-  'storage/share-cycle',
   'storage/single-path',
   'storage/too-few-racks',
   'storage/undeclared-share',
@@ -58,20 +58,13 @@ const graveWarnings: ReadonlySet<string> = new Set([
   'vm/tpm-local',
 ]);
 
-/** These warnings only repeat verdicts that are compared themselves. */
-const verdictWarnings: ReadonlySet<string> = new Set([
-  'capacity/rule-misses-placement',
-  'design/not-tolerant',
-  'design/target-not-met',
-  'quorum/not-tolerant',
-]);
-
 /** These hold the design to its `tolerates`. */
 const toleranceFindings: ReadonlySet<string> = new Set(['affinity/unsatisfiable', 'capacity/not-tolerant']);
 
 /** Checks whether a finding may only be new because the design has to tolerate more. */
 export function followsFromTolerance({ code }: Finding, { before, after }: Counterparts): boolean {
-  return after.tolerates > before.tolerates && toleranceFindings.has(code);
+  const isJustStated = statesTolerance(after) && !statesTolerance(before);
+  return (after.tolerates > before.tolerates || isJustStated) && toleranceFindings.has(code);
 }
 
 export function isGrave({ code, severity }: Finding): boolean {
@@ -79,7 +72,7 @@ export function isGrave({ code, severity }: Finding): boolean {
 }
 
 function isCompared({ code, severity }: Finding): boolean {
-  return severity === 'error' || (severity === 'warning' && !verdictWarnings.has(code));
+  return (severity === 'error' || severity === 'warning') && !repeatsVerdict(code);
 }
 
 const elementsByDeclaration = memoize((cluster: Cluster) =>

@@ -100,7 +100,7 @@ export function longerInterruptions(
     const counterpart = counterparts.ofService(own.cluster, service);
     return counterpart ? [counterpart] : unmatched.filter(({ kind }) => kind === service.kind);
   };
-  const found = [...new Set(own.single.results.map(({ fault }) => fault.kind))].flatMap((kind) => {
+  const found = [...new Set(own.onceStarted.map(({ fault }) => fault.kind))].flatMap((kind) => {
     const [results, otherResults] = [failuresOfKind(own, kind), failuresOfKind(other, kind)];
     const ofApplications = own.cluster.applications.all.flatMap((application) =>
       outagesOfApplication(application, kind, own, other),

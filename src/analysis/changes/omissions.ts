@@ -3,6 +3,7 @@ import { membersBehind } from '../../model/applications';
 import type { FaultKind } from '../../model/kinds';
 import { domainControllersOf } from '../../model/needs/needs';
 import type { SafetyComparison } from './safer';
+import type { KindVerdict } from './safety';
 import type { Counterparts } from './counterparts';
 import { unstatedFacts } from './unstated-facts';
 import { unstatedNeed } from './unstated-needs';
@@ -25,10 +26,13 @@ export function omitsFacts(counterparts: Counterparts): boolean {
   );
 }
 
+/** Of a redundant element, the parts are tested. */
+const resultsOfTests: readonly KindVerdict['result'][] = ['survived', 'not_survived', 'redundant'];
+
 /** Returns the kinds whose failure is no longer tested. A design can do without servers. */
 export function noLongerDeclared({ a, b }: SafetyComparison): readonly (FaultKind | 'domain')[] {
   const wasTested = (kind: FaultKind): boolean =>
-    a.verdicts.some((old) => old.kind === kind && (old.result === 'survived' || old.result === 'not_survived'));
+    a.verdicts.some((old) => old.kind === kind && resultsOfTests.includes(old.result));
   const kinds = b.verdicts
     .filter(({ kind, count, result }) => count === 1 && result === 'undeclared' && kind !== 'server' && wasTested(kind))
     .map(({ kind }) => kind);

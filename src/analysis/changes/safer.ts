@@ -3,7 +3,7 @@
  * the interruptions. Renamed elements, further services and roles on other nodes or volumes make no difference.
  */
 import type { Cluster } from '../../model/cluster';
-import type { FaultKind } from '../../model/kinds';
+import { type FaultKind, faultKinds } from '../../model/kinds';
 import { replicatedElements } from '../../model/replicas';
 import { distinct } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
@@ -26,7 +26,8 @@ import { simulatorOf } from '../result/result';
 import { hasTargets, targetsOfDesign } from '../targets/misses';
 import type { TargetsVerdict } from '../targets/targets';
 import { longerInterruptions, type LongerInterruption } from './longer-interruptions';
-import { assessSafety, assessWithAssumedDomain, type KindVerdict, type Safety } from './safety';
+import { assessSafety, assessWithAssumedDomain, type ComparedFailures, type KindVerdict, type Safety } from './safety';
+import { addedFaults } from './same-failures';
 import { unstatedFacts } from './unstated-facts';
 import { type UnstatedNeed, unstatedNeed } from './unstated-needs';
 
@@ -181,18 +182,30 @@ function atWorst(verdict: KindVerdict): KindVerdict {
   return { ...verdict, failures: verdict.failures.map((one) => ({ ...one, down: [...one.down, ...one.notTested] })) };
 }
 
-/** Says whether `own` is worse than `other` in one kind of failure. */
+function survivesAny({ verdicts }: Safety, kind: FaultKind): boolean {
+  return verdicts.some((verdict) => verdict.kind === kind && verdict.result === 'survived');
+}
+
+/** Says whether a design is worse because it has no sites, or no racks. */
+function weaknessWithoutPlaces(design: Safety, other: KindVerdict): { isKnown: boolean } | undefined {
+  // A rack is within a site.
+  if (other.kind === 'rack' && survivesAny(design, 'site')) return undefined;
+  const isRecovered = other.result === 'not_survived' && harmedInAny('repair', other.failures).length === 0;
+  if (other.result !== 'survived' && !isRecovered) return undefined;
+  // Its racks may be in different sites. Otherwise all its nodes are in one place, whose loss needs a repair.
+  return { isKnown: !survivesAny(design, 'rack') };
+}
+
+/** Says whether `own`, a verdict on `design`, is worse than `other` in one kind of failure. */
 function weaknessIn(
+  design: Safety,
   own: KindVerdict,
   other: KindVerdict,
   scopes: Scopes,
 ): { isKnown: boolean; excess?: Excess } | undefined {
   const isSurvived = other.result === 'survived';
-  if (own.result === 'undeclared' && (own.kind === 'site' || own.kind === 'rack')) {
-    // All its nodes are in one, whose loss needs a repair.
-    const isRecovered = other.result === 'not_survived' && harmedInAny('repair', other.failures).length === 0;
-    return isSurvived || isRecovered ? { isKnown: true } : undefined;
-  }
+  if (own.result === 'undeclared' && (own.kind === 'site' || own.kind === 'rack'))
+    return weaknessWithoutPlaces(design, other);
   const isCabling = own.kind === 'switch' || own.kind === 'adapter';
   if (own.result === 'not_tested' || (own.result === 'undeclared' && isCabling))
     return isSurvived ? { isKnown: false } : undefined;
@@ -231,7 +244,7 @@ function weaknessesOf(side: Side, own: Safety, other: Safety, scopes: Scopes): r
       theirs.result === 'survived' &&
       other.unprotected.length > own.unprotected.length &&
       losesMore(theirs, mine);
-    const weakness = survivesByExemption ? undefined : weaknessIn(mine, theirs, scopes);
+    const weakness = survivesByExemption ? undefined : weaknessIn(own, mine, theirs, scopes);
     return weakness ? [{ ...weakness, side, about: 'failure', own: mine, other: theirs }] : [];
   });
   // Protection is worth nothing where the failure of a node keeps the services down all the same.
@@ -246,9 +259,22 @@ export function doesHarm(outcome: Outcome): boolean {
 }
 
 /** Returns how many nodes fail at once in a comparison: as many as either design should tolerate. */
-export function nodesToCompare(a: Cluster, b: Cluster): number {
+function nodesToCompare(a: Cluster, b: Cluster): number {
   const mostNodes = Math.max(a.nodes.all.length, b.nodes.all.length);
   return Math.max(1, Math.min(mostNodes, Math.max(a.tolerates, b.tolerates)));
+}
+
+/** Returns the failures that are tried in each of two designs. */
+export function failuresToCompare(
+  counterparts: Counterparts,
+  kinds: readonly FaultKind[] = faultKinds,
+): Readonly<Record<Side, ComparedFailures>> {
+  const { before, after } = counterparts;
+  const nodes = nodesToCompare(before, after);
+  return {
+    a: { nodes, kinds, added: addedFaults(before, counterparts) },
+    b: { nodes, kinds, added: addedFaults(after, counterparts) },
+  };
 }
 
 /** Returns what a weakness is about, without its extent. */
@@ -283,7 +309,7 @@ export function compareAssessed(
     .filter((one) => !fromDomain.includes(one))
     .filter((one) => !differsOnlyInPlacement || !hasExcess(one))
     .sort((one, other) => Number(hasExcess(one)) - Number(hasExcess(other)))
-    .concat(further.filter((weakness) => !isDecidedBySurvival(weakness, found)));
+    .concat(further);
   const weaknesses = all.some(({ isKnown }) => isKnown) ? all.filter(({ isKnown }) => isKnown) : all;
   const [weaker, ...others] = new Set(weaknesses.map(({ side }) => side));
   const safer = weaker && others.length === 0 ? otherSide[weaker] : undefined;
@@ -300,22 +326,12 @@ export function compareAssessed(
   };
 }
 
-/** Within one kind of failure, surviving it ranks above recovering from it. */
-function isDecidedBySurvival(weakness: Weakness, found: readonly Weakness[]): boolean {
-  if (weakness.about !== 'unrecoverable') return false;
-  const [{ kind }] = weakness.alike;
-  return found.some(
-    (rival) =>
-      rival.side !== weakness.side &&
-      rival.about === 'failure' &&
-      rival.own.kind === kind &&
-      rival.other.result === 'survived',
-  );
-}
-
 /** Finds the services that only one of the designs can recover. */
 function* unrecoverableWeaknesses(counterparts: Counterparts): Generator<Progress, readonly Weakness[], undefined> {
-  const designs = { a: yield* tabledDesignOf(counterparts.before), b: yield* tabledDesignOf(counterparts.after) };
+  const designs = {
+    a: yield* tabledDesignOf(counterparts.before, counterparts),
+    b: yield* tabledDesignOf(counterparts.after, counterparts),
+  };
   return (['a', 'b'] as const).flatMap((side) => {
     const worse = worseRecoveries(designs[side], designs[otherSide[side]], counterparts);
     const lost = worse.filter(
@@ -341,8 +357,7 @@ function* protectionWeaknesses(counterparts: Counterparts): Generator<Progress, 
 }
 
 /** Finds the weaknesses that the verdicts on failures do not show. */
-function* furtherWeaknesses(a: Cluster, b: Cluster): Generator<Progress, readonly Weakness[], undefined> {
-  const counterparts = new Counterparts(a, b);
+function* furtherWeaknesses(counterparts: Counterparts): Generator<Progress, readonly Weakness[], undefined> {
   return [...(yield* unrecoverableWeaknesses(counterparts)), ...(yield* protectionWeaknesses(counterparts))];
 }
 
@@ -366,13 +381,9 @@ function looksBetter({ weaknesses, interruptions, targets }: SafetyComparison, s
 const knownSafeties = memoize<Cluster, Map<string, Safety>>(() => new Map());
 
 /** A design is often compared with one version after another. */
-function* safetyOf(
-  cluster: Cluster,
-  nodes: number,
-  kinds?: readonly FaultKind[],
-): Generator<Progress, Safety, undefined> {
-  const key = JSON.stringify([nodes, kinds]);
-  const safety = knownSafeties(cluster).get(key) ?? (yield* assessSafety(cluster, nodes, kinds));
+function* safetyOf(cluster: Cluster, failures: ComparedFailures): Generator<Progress, Safety, undefined> {
+  const key = JSON.stringify(failures);
+  const safety = knownSafeties(cluster).get(key) ?? (yield* assessSafety(cluster, failures));
   knownSafeties(cluster).set(key, safety);
   return safety;
 }
@@ -389,13 +400,14 @@ function* compareAsStated(
   b: Cluster,
   { kinds, differsOnlyInPlacement }: CompareOptions,
 ): Generator<Progress, SafetyComparison, undefined> {
-  const nodes = nodesToCompare(a, b);
+  const counterparts = new Counterparts(a, b);
+  const failures = failuresToCompare(counterparts, kinds);
   const comparison = compareAssessed(
-    yield* safetyOf(a, nodes, kinds),
-    yield* safetyOf(b, nodes, kinds),
+    yield* safetyOf(a, failures.a),
+    yield* safetyOf(b, failures.b),
     differsOnlyInPlacement,
-    { a: yield* assessWithAssumedDomain(a, b, nodes, kinds), b: yield* assessWithAssumedDomain(b, a, nodes, kinds) },
-    kinds ? [] : yield* furtherWeaknesses(a, b),
+    { a: yield* assessWithAssumedDomain(a, b, failures.a), b: yield* assessWithAssumedDomain(b, a, failures.b) },
+    kinds ? [] : yield* furtherWeaknesses(counterparts),
   );
   if (kinds || ![a, b].some(hasTargets)) return comparison;
   const targets = {

@@ -1,12 +1,13 @@
 /** The verdicts of one design on every kind of failure, in the form in which two designs are compared. */
 import type { Cluster } from '../../model/cluster';
-import { faultKinds, type FaultKind } from '../../model/kinds';
+import type { FaultKind } from '../../model/kinds';
 import { machineMb, nodeMb } from '../../model/memory';
 import { domainControllersOf } from '../../model/needs/needs';
 import { storageKeysOf } from '../../model/needs/storage';
 import { quorumSetup } from '../../model/quorum';
+import { distinct } from '../../util/arrays';
 import { withChosenHosts } from '../capacity/chosen-hosts';
-import { isCabledNetwork, possibleFaults, type Fault } from '../failures/faults';
+import { faultsKey, isCabledNetwork, possibleFaults, type Fault } from '../failures/faults';
 import { isFatal, isUntested, type Outcome } from '../failures/outcome';
 import type { Service } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
@@ -17,9 +18,10 @@ import { listSingleFaults, type SingleFault, type SingleFaults } from '../tolera
 
 /**
  * `none`: the design has no such element, and needs none. `undeclared`: it has some, but does not describe them.
- * `cabled`: its switches and adapters are tested in place of its networks.
+ * `cabled`: its switches and adapters are tested in place of its networks. `redundant`: some are not tried, because
+ * their data is in several places.
  */
-type KindResult = 'survived' | 'not_survived' | 'not_tested' | 'none' | 'undeclared' | 'cabled';
+type KindResult = 'survived' | 'not_survived' | 'not_tested' | 'none' | 'undeclared' | 'cabled' | 'redundant';
 
 /** The verdict on the failure of any `count` elements of a kind. */
 export interface KindVerdict {
@@ -32,13 +34,17 @@ export interface KindVerdict {
 
 /** What one design survives. */
 export interface Safety {
+  /** The cluster as it is written, which has the doubts. */
+  readonly design: Cluster;
+  /** The same with a host for each virtual machine that lacks one. */
   readonly cluster: Cluster;
   readonly services: readonly Service[];
   readonly unprotected: readonly Service[];
   /** None if a service is down even without a failure. */
   readonly verdicts: readonly KindVerdict[];
+  /** As `verify` lists them. The verdicts also have the failures that a comparison adds. */
   readonly single: SingleFaults;
-  /** The single failures with the interruptions that they cause once everything has started. */
+  /** The failures of the verdicts with the interruptions that they cause once everything has started. */
   readonly onceStarted: readonly SingleFault[];
   /** The least memory that the other nodes have left after the failure of one, MB; negative if they lack some. */
   readonly freeMb: number | undefined;
@@ -65,7 +71,8 @@ function singleVerdict(simulator: FailureSimulator, single: SingleFaults, kind: 
   const resultOf = (): KindResult => {
     if (failures.some(isFatal)) return 'not_survived';
     if (failures.some(isUntested) || single.skipped.includes(kind)) return 'not_tested';
-    return failures.length > 0 || single.redundant.some(isOfKind) ? 'survived' : resultWithoutElements(simulator, kind);
+    if (single.redundant.some(isOfKind)) return 'redundant';
+    return failures.length > 0 ? 'survived' : resultWithoutElements(simulator, kind);
   };
   return { kind, count: 1, result: resultOf(), failures };
 }
@@ -118,11 +125,38 @@ function* failuresOnceStarted(
   return found;
 }
 
+function* withAddedFaults(
+  simulator: FailureSimulator,
+  single: SingleFaults,
+  added: readonly Fault[],
+): Generator<Progress, SingleFaults, undefined> {
+  if (added.length === 0) return single;
+  const keys = new Set(added.map((fault) => faultsKey([fault])));
+  const isAdded = (fault: Fault): boolean => keys.has(faultsKey([fault]));
+  const kinds = distinct(added.map(({ kind }) => kind));
+  const options = { searchesSteps: true, includesLeftOut: true, isTried: isAdded };
+  const { results, skipped } = yield* listSingleFaults(simulator, kinds, options);
+  return {
+    atRest: single.atRest,
+    results: [...single.results, ...results],
+    redundant: single.redundant.filter((fault) => !isAdded(fault)),
+    skipped: [...single.skipped, ...skipped],
+  };
+}
+
+/** The failures for which a design is compared with another. */
+export interface ComparedFailures {
+  /** How many fail at once. */
+  readonly nodes: number;
+  readonly kinds: readonly FaultKind[];
+  /** Those that the verdict on the design alone leaves out. */
+  readonly added: readonly Fault[];
+}
+
 /** Simulates each single failure of some kinds, and up to `nodes` nodes at once. */
 export function* assessSafety(
   design: Cluster,
-  nodes: number,
-  kinds: readonly FaultKind[] = faultKinds,
+  { nodes, kinds, added }: ComparedFailures,
 ): Generator<Progress, Safety, undefined> {
   const cluster = withChosenHosts(design);
   const simulator = new FailureSimulator(cluster);
@@ -130,18 +164,24 @@ export function* assessSafety(
   const tested =
     atRest.down.length > 0 ? [] : [...new Set([...mainKinds, ...kinds])].filter((one) => kinds.includes(one));
   const single = yield* listSingleFaults(simulator, tested, { searchesSteps: true });
+  const compared = yield* withAddedFaults(
+    simulator,
+    single,
+    added.filter(({ kind }) => tested.includes(kind)),
+  );
   const verdicts: KindVerdict[] = [];
   for (const kind of tested) {
-    const verdict = singleVerdict(simulator, single, kind);
+    const verdict = singleVerdict(simulator, compared, kind);
     verdicts.push(verdict, ...(kind === 'node' ? yield* severalNodes(simulator, verdict, nodes) : []));
   }
   return {
+    design,
     cluster,
     services,
     unprotected: services.filter(({ unprotected }) => unprotected !== undefined),
     verdicts,
     single,
-    onceStarted: yield* failuresOnceStarted(simulator, single),
+    onceStarted: yield* failuresOnceStarted(simulator, compared),
     freeMb: leastFreeMb(simulator, single),
   };
 }
@@ -153,13 +193,12 @@ export function* assessSafety(
 export function* assessWithAssumedDomain(
   cluster: Cluster,
   other: Cluster,
-  nodes: number,
-  kinds?: readonly FaultKind[],
+  failures: ComparedFailures,
 ): Generator<Progress, Safety | undefined, undefined> {
   const [{ settings }, controllers] = [cluster, domainControllersOf(cluster)];
   if (!settings || controllers.length === 0 || domainControllersOf(other).length > 0) return undefined;
   const values = { ...settings.values, domain_controllers: undefined };
-  const safety = yield* assessSafety({ ...cluster, settings: { ...settings, values } }, nodes, kinds);
+  const safety = yield* assessSafety({ ...cluster, settings: { ...settings, values } }, failures);
   const isOmitted = ({ machine }: Service): boolean =>
     controllers.some((controller) => controller === machine && !other.virtualMachines.get(controller.key));
   return { ...safety, unprotected: safety.unprotected.filter((service) => !isOmitted(service)) };

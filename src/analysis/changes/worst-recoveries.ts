@@ -1,11 +1,15 @@
 /** For each service, the worst cells of the recovery table among the failures of each kind. */
 import type { Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
-import type { FaultKind } from '../../model/kinds';
-import { scopeOf } from '../../run/failure-scope';
-import { memoizeSlices } from '../../util/memoize';
-import type { Fault } from '../failures/faults';
-import { type RecoveryCase, type RecoveryColumn, type RecoveryTable, recoveryTableOf } from '../grid/recovery-table';
+import { memoize } from '../../util/memoize';
+import { type Fault, faultsKey } from '../failures/faults';
+import {
+  columnOfFaults,
+  type RecoveryCase,
+  type RecoveryColumn,
+  type RecoveryTable,
+  recoveryTableOf,
+} from '../grid/recovery-table';
 import type { Work } from '../progress';
 import {
   type Figure,
@@ -14,8 +18,9 @@ import {
   type RecoveryMethod,
   type RecoveryOption,
 } from '../recovery/option';
-
-export type FailureKind = FaultKind | 'at_rest';
+import { simulatorOf } from '../result/result';
+import type { Counterparts } from './counterparts';
+import { addedFaults, type FailureKind, kindOfFailure } from './same-failures';
 
 const aspects = ['way', 'downtime', 'dataLoss', 'unknown'] as const;
 export type Aspect = (typeof aspects)[number];
@@ -23,7 +28,7 @@ export type Aspect = (typeof aspects)[number];
 /** The worst case in each aspect. */
 export type Cell = Readonly<Record<Aspect, RecoveryCase>>;
 
-/** Has only the kinds of failure that the design declares, and only the services that they affect. */
+/** Has only the kinds of failure that are tried, and only the services that they affect. */
 export type WorstRecoveries = ReadonlyMap<FailureKind, ReadonlyMap<Member, Cell>>;
 
 export interface TabledDesign {
@@ -84,12 +89,6 @@ export function cellOf(table: WorstRecoveries, kind: FailureKind, service: Membe
   return table.get(kind)?.get(service) ?? unaffectedCell;
 }
 
-/** A disk that is only the witness counts as the witness. */
-export function kindOfFailure(cluster: Cluster, fault: Fault | undefined): FailureKind {
-  if (!fault) return 'at_rest';
-  return fault.kind === 'disk' && scopeOf(cluster, fault) === 'component' ? 'witness' : fault.kind;
-}
-
 function withCase(cell: Cell, next: RecoveryCase): Cell {
   const worst = { ...cell };
   for (const aspect of aspects)
@@ -102,26 +101,40 @@ export function cellIn({ cases }: Pick<RecoveryColumn, 'cases'>, service: Member
   return (cases.get(service) ?? []).reduce(withCase, unaffectedCell);
 }
 
-function* findWorstRecoveries(cluster: Cluster): Work<WorstRecoveries> {
-  const { atRest, columns, redundant, skipped } = yield* recoveryTableOf(cluster);
+function worstRecoveries(cluster: Cluster, { atRest, columns, redundant }: RecoveryTable): WorstRecoveries {
   const worst = new Map<FailureKind, Map<Member, Cell>>();
-  const cellsOfKind = (fault: Fault | undefined): Map<Member, Cell> => {
-    const kind = kindOfFailure(cluster, fault);
+  for (const { faults, cases } of [atRest, ...columns]) {
+    const kind = kindOfFailure(cluster, faults[0]);
     const cells = worst.get(kind) ?? new Map<Member, Cell>();
     worst.set(kind, cells);
-    return cells;
-  };
-  for (const { faults, cases } of [atRest, ...columns]) {
-    const cells = cellsOfKind(faults[0]);
     for (const [service, own] of cases) cells.set(service, own.reduce(withCase, cells.get(service) ?? unaffectedCell));
   }
-  // These affect nothing, but their kind is declared.
-  for (const fault of redundant) if (!skipped.includes(fault.kind)) cellsOfKind(fault);
+  // The worst case of a kind is not known while one of its failures is not tried.
+  for (const fault of redundant) worst.delete(kindOfFailure(cluster, fault));
   return worst;
 }
 
-export const worstRecoveriesOf = memoizeSlices(findWorstRecoveries);
+function* withAddedColumns(cluster: Cluster, added: readonly Fault[]): Work<RecoveryTable> {
+  const table = yield* recoveryTableOf(cluster);
+  const columns = new Map(table.columns.map((column) => [faultsKey(column.faults), column]));
+  for (const fault of added) {
+    const key = faultsKey([fault]);
+    if (!columns.has(key)) columns.set(key, yield* columnOfFaults(simulatorOf(cluster), [fault]));
+  }
+  const redundant = table.redundant.filter((fault) => !columns.has(faultsKey([fault])));
+  return { ...table, columns: [...columns.values()], redundant };
+}
 
-export function* tabledDesignOf(cluster: Cluster): Work<TabledDesign> {
-  return { cluster, cells: yield* recoveryTableOf(cluster), table: yield* worstRecoveriesOf(cluster) };
+const knownTables = memoize<Cluster, Map<string, TabledDesign>>(() => new Map());
+
+/** Returns the table of one of two designs, with the failures that their comparison adds. */
+export function* tabledDesignOf(cluster: Cluster, counterparts: Counterparts): Work<TabledDesign> {
+  const added = addedFaults(cluster, counterparts);
+  const key = faultsKey(added);
+  const known = knownTables(cluster).get(key);
+  if (known) return known;
+  const cells = yield* withAddedColumns(cluster, added);
+  const design = { cluster, cells, table: worstRecoveries(cluster, cells) };
+  knownTables(cluster).set(key, design);
+  return design;
 }

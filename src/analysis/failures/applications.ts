@@ -3,11 +3,11 @@ import { cachedByMember, type Member, needOfMember, unitOfMember, neededResource
 import type { Cluster } from '../../model/cluster';
 import { guestOf } from '../../model/guest-clusters';
 import { elementsIn, isNeedMet } from '../../model/needs/needs';
-import { memberOfSubject, memberOutagesIn, type OutagesOfMember } from '../../run/applications';
+import { memberOfSubject, memberOutagesIn } from '../../run/applications';
 import { losesDataIn } from '../../run/data-loss';
-import { totalDuration } from '../../run/outages';
 import type { Run } from '../../run/trace';
 import { present } from '../../util/arrays';
+import { downtimesIn } from './caused-outages';
 import type { ApplicationEffect } from './outcome';
 import { findService, type Service, servicesOf } from './services';
 
@@ -25,23 +25,6 @@ export function servicesStillUsed(cluster: Cluster, run: Run, down: readonly Ser
     .filter((resource) => memberOutagesIn(cluster, run)(resource).at(-1)?.to_ms !== null)
     .map((resource) => serviceOfMember(cluster, resource));
   return down.filter((service) => used.includes(service));
-}
-
-/** Returns a function that gives the total outage of a member in ms, without those that end in the same way at rest. */
-export function outageLengthsIn(cluster: Cluster, run: Run, atRest: Run | undefined): (member: Member) => number {
-  const outagesOf = causedOutagesIn(cluster, run, atRest);
-  return (member) => totalDuration(outagesOf(member));
-}
-
-/** Returns a function that finds the outages of a member, except those that it has without a failure too. */
-export function causedOutagesIn(cluster: Cluster, run: Run, atRest: Run | undefined): OutagesOfMember {
-  const outagesOf = memberOutagesIn(cluster, run);
-  const usualOf = atRest && memberOutagesIn(cluster, atRest);
-  return (member) =>
-    outagesOf(member).filter(
-      ({ from_ms, to_ms }) =>
-        to_ms === null || !usualOf?.(member).some((usual) => usual.from_ms === from_ms && usual.to_ms === to_ms),
-    );
 }
 
 /** Returns the members that are not tested, and on which it depends that another is back after `outage_ms`. */
@@ -72,7 +55,7 @@ export function applicationEffects(
   notTested: readonly Service[],
 ): readonly ApplicationEffect[] {
   if (cluster.applications.all.length === 0) return [];
-  const [outageOf, losesData] = [outageLengthsIn(cluster, run, atRest), losesDataIn(cluster, run)];
+  const [outageOf, losesData] = [downtimesIn(cluster, run, atRest), losesDataIn(cluster, run)];
   const open = new Set<Service | undefined>(notTested);
   const isTested = cachedByMember(
     cluster,

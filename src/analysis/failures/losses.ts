@@ -53,7 +53,13 @@ function openOutageOf(run: Run, { kind, name }: Service): Outage | undefined {
 }
 
 /** With these reasons, a service only waits for virtual machines that start or move. */
-const followingOthers: ReadonlySet<WaitReason> = new Set<WaitReason>(['guest_quorum', 'too_few_hosts', 'preempted']);
+const followingOthers: ReadonlySet<WaitReason> = new Set<WaitReason>([
+  'guest_quorum',
+  'too_few_hosts',
+  'preempted',
+  'machine',
+  'members',
+]);
 
 /** Returns what first kept a service from starting during an outage; undefined if its start only took time. */
 export function obstacleDuring({ waits }: Outage): Wait | undefined {

@@ -36,7 +36,7 @@ function unknownPlaces(cluster: Cluster): readonly UntestedFaults[] {
 }
 
 /** Returns a function that adds to some services those that need them. The domain and the witness are needed by all. */
-function dependentsFinder(cluster: Cluster): (services: readonly Service[]) => readonly Service[] {
+export function dependentsFinder(cluster: Cluster): (services: readonly Service[]) => readonly Service[] {
   const all = servicesOf(cluster);
   const nestedOf = ({ kind, name }: Service) =>
     kind === 'guest_cluster'

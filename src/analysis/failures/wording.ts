@@ -68,6 +68,11 @@ export function formatFailed({ kind, name, sites }: Fault): string {
   return kind === 'network' || locationKinds.some((one) => one === kind) ? `${kind} ${name}` : name;
 }
 
+/** Returns `the loss of HV-01 and HV-02`. */
+export function formatLoss(faults: readonly Fault[]): string {
+  return `the loss of ${formatList(faults.map(formatFailed))}`;
+}
+
 /** Returns `any one node or site`, `any two nodes` or `any two failures`. */
 export function formatAny(kinds: readonly FaultKind[], count = 1): string {
   if (count === 1) return `any one ${formatList(kinds, 'or')}`;
@@ -174,7 +179,7 @@ export function describeByReason(
 }
 
 /** Returns `If HV-01 fails`, `If HV-01 and HV-02 fail at once` or `Even if no node fails`. */
-export function describeCondition({ faults, isAfterSettling }: Outcome): string {
+export function describeCondition({ faults, isAfterSettling }: Pick<Outcome, 'faults' | 'isAfterSettling'>): string {
   if (faults.length === 0) return 'Even if no node fails';
   const names = formatList(faults.map(formatFailed));
   return `If ${names} ${faults.length === 1 ? 'fails' : 'fail at once'}${isAfterSettling ? ` ${afterSettling}` : ''}`;

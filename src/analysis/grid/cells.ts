@@ -14,12 +14,13 @@ import { isDataOwner } from '../recovery/simulated';
 import type { FigureName } from '../targets/misses';
 import { doubtAtRest, isWorseCase, judgeFigure, hasTargetsFor, unaffected, type WorstCase } from '../targets/targets';
 import { isRequired } from '../tolerance/required';
+import { blockingDoubtOf } from '../verdict/doubted-services';
+import { markOfCell, mildestFirst, type Mark } from '../verdict/verdict';
 import type { NightInterruption, PatchNight } from './patch-night';
 import { type RecoveryCase, tableServices } from './recovery-table';
 
-/** The mildest first. `none`: the service keeps running. */
-const tones = ['none', 'green', 'amber', 'red'] as const;
-export type Tone = (typeof tones)[number];
+/** `none`: the service keeps running. */
+export type Tone = Mark;
 
 /** A downtime, or the period whose data is lost. */
 export interface CellFigure {
@@ -140,16 +141,14 @@ export function failureCellOf(
     statuses.every((status) => status === 'met') && cases.every(({ option }) => needsNothing(option, allowedLoss_ms));
   const isAffected = figures.downtime.ms + figures.dataLoss.ms > 0;
 
-  let tone: Tone = 'amber';
-  if (missesTarget || isRequiredLoss) tone = 'red';
-  else if (isFine) tone = isAffected ? 'green' : 'none';
+  const isDoubted = isAffected && blockingDoubtOf(cluster, service) !== undefined;
+  const tone = markOfCell(missesTarget || isRequiredLoss, !isFine || isDoubted, isAffected);
   const isUnrecoverable = downtime.option.method === 'unrecoverable';
 
-  let dataLossTone: Tone = 'amber';
   const lost = figures.dataLoss;
-  const isLossKnown = !isUnrecoverable && !lost.isLowerBound && lost.ms < Infinity;
-  if (hasTargets && (isUnrecoverable || isMissed(dataLoss.status))) dataLossTone = 'red';
-  else if (isLossKnown && lost.ms <= allowedLoss_ms) dataLossTone = lost.ms > 0 ? 'green' : 'none';
+  const missesRpo = hasTargets && (isUnrecoverable || isMissed(dataLoss.status));
+  const isLossAllowed = !isUnrecoverable && !lost.isLowerBound && lost.ms < Infinity && lost.ms <= allowedLoss_ms;
+  const dataLossTone = markOfCell(missesRpo, !isLossAllowed || (isDoubted && lost.ms > 0), lost.ms > 0);
   return {
     kind: 'failure',
     service,
@@ -168,14 +167,19 @@ export function failureCellOf(
 }
 
 /** The patch night is never red, because an announced outage may be longer than the RTO. */
-export function nightCellOf(night: PatchNight, service: Member, interruption: NightInterruption): NightCell {
+export function nightCellOf(
+  cluster: Cluster,
+  night: PatchNight,
+  service: Member,
+  interruption: NightInterruption,
+): NightCell {
   const { longest_ms, missedRto_ms, outages } = interruption;
   const isGrave =
     !night.isPossible || missedRto_ms !== undefined || longest_ms === Infinity || outages.some(preventsPlan);
   return {
     kind: 'night',
     service,
-    tone: isGrave ? 'amber' : 'green',
+    tone: markOfCell(false, isGrave || blockingDoubtOf(cluster, service) !== undefined, true),
     dataLossTone: 'none',
     figures: { downtime: { ms: longest_ms, isLowerBound: night.isCutOff }, dataLoss: { ms: 0, isLowerBound: false } },
     isUnrecoverable: false,
@@ -185,7 +189,7 @@ export function nightCellOf(night: PatchNight, service: Member, interruption: Ni
 
 /** Orders cells by their color, and then by whether they are recoverable. */
 function gravityClassOf({ tone, isUnrecoverable }: GridCell): number {
-  return 2 * tones.indexOf(tone) + Number(isUnrecoverable);
+  return 2 * mildestFirst.indexOf(tone) + Number(isUnrecoverable);
 }
 
 /** As in `targets`, a lower bound counts as larger than any known figure that ends. */
@@ -216,7 +220,7 @@ export function longestCellFirst(left: GridCell, right: GridCell): number {
 /** Returns the cell that loses most data, among those whose loss has the gravest color. */
 export function mostLosingOf<Cell extends GridCell>(cells: readonly [Cell, ...Cell[]]): Cell {
   const order = (left: Cell, right: Cell): number =>
-    tones.indexOf(right.dataLossTone) - tones.indexOf(left.dataLossTone) ||
+    mildestFirst.indexOf(right.dataLossTone) - mildestFirst.indexOf(left.dataLossTone) ||
     largerFirst(left.figures.dataLoss, right.figures.dataLoss) ||
     gravestCellFirst(left, right);
   return cells.reduce((most, cell) => (order(cell, most) < 0 ? cell : most));

@@ -71,7 +71,7 @@ function* patchNightColumn(cluster: Cluster): Work<GridColumn> {
   const night = yield* patchNightOf(cluster);
   const cells = new Map<Member, GridCell>();
   for (const [service, interruption] of night.interruptions)
-    cells.set(service, nightCellOf(night, service, interruption));
+    cells.set(service, nightCellOf(cluster, night, service, interruption));
   for (const service of doubtsOf(cluster).keys()) cells.set(service, failureCellOf(cluster, [], service, []));
   const isComplete = night.refusedHosts.length === 0 && !night.isCutOff;
   return { ...emptyNight, cells, isTested: isComplete, gap: isComplete ? undefined : 'incomplete' };

@@ -2,15 +2,16 @@
 import { type Member, membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { maintenanceSettingsOf } from '../../model/maintenance';
-import { tierHoldersOf } from '../../model/tiers';
-import { isOffByDesign, memberOfSubject } from '../../run/applications';
+import { isOffByDesign, memberOfSubject, memberOutagesIn } from '../../run/applications';
 import type { TimedAction } from '../../run/input';
+import { longestOutage } from '../../run/joined-outages';
+import { totalDuration } from '../../run/outages';
+import { subjectKey } from '../../run/trace';
 import { distinct, groupBy, sumBy } from '../../util/arrays';
 import { memoizeSlices } from '../../util/memoize';
-import { outageLengthsIn } from '../failures/applications';
-import { missedRtoOf } from '../failures/scope';
+import { causedOutagesIn } from '../failures/caused-outages';
 import type { PlannedOutage } from '../maintenance/interruptions';
-import { longestOutagesIn } from '../maintenance/missed-targets';
+import { missedRtosIn } from '../maintenance/missed-targets';
 import {
   type MaintenanceRun,
   type MaintenanceRuns,
@@ -60,29 +61,23 @@ export interface PatchNight {
 
 function nightInterruptionsIn(cluster: Cluster, plan: MaintenanceRun): ReadonlyMap<Member, NightInterruption> {
   const { run, isAfterSettling } = plan;
-  const longestOf = longestOutagesIn(cluster, run, simulatorOf(cluster).atRest.run);
-  const totalOf = outageLengthsIn(cluster, run, undefined);
+  const atRest = simulatorOf(cluster).atRest.run;
+  const causedOutagesOf = causedOutagesIn(cluster, run, atRest);
+  const totalOf = (member: Member): number => totalDuration(memberOutagesIn(cluster, run)(member));
   const outagesByMember = groupBy(plan.interrupted, ({ service }): Member | undefined =>
     memberOfSubject(cluster, service),
   );
-  const missedRtos = new Map<Member, number | undefined>(
-    [...tierHoldersOf(cluster).keys()].map((holder) => [
-      holder,
-      missedRtoOf(cluster, holder, 'component', longestOf(holder)),
-    ]),
-  );
+  const missedRtos = new Map(missedRtosIn(cluster, run, atRest).map((missed) => [subjectKey(missed), missed.rto_ms]));
 
   const interruptions = new Map<Member, NightInterruption>();
   for (const service of tableServices(cluster)) {
-    // What is down even without the plan does not keep running in it.
-    const isNeverBack = totalOf(service) === Infinity && !isOffByDesign(cluster, service);
-    const longest_ms = isNeverBack ? Infinity : longestOf(service);
-    if (longest_ms === 0) continue;
+    const longest_ms = longestOutage(causedOutagesOf(service));
+    if (longest_ms === 0 || isOffByDesign(cluster, service)) continue;
     const own = outagesByMember.get(service);
     interruptions.set(service, {
       longest_ms,
       total_ms: own && longest_ms < Infinity ? sumBy(own, ({ ms }) => ms) : totalOf(service),
-      missedRto_ms: missedRtos.get(service),
+      missedRto_ms: missedRtos.get(subjectKey(service)),
       outages: own ?? [...membersBehind(cluster, service)].flatMap((member) => outagesByMember.get(member) ?? []),
       isAfterSettling,
       actions: run.input.actions,

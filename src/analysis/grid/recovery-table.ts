@@ -9,6 +9,7 @@ import { append } from '../../util/arrays';
 import { memoize, memoizeSlices } from '../../util/memoize';
 import { serviceOfMember } from '../failures/applications';
 import type { Fault } from '../failures/faults';
+import { lostApplications } from '../failures/outcome';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import type { Work } from '../progress';
 import { type Figure, isBackByItself, keepsRunning, type RecoveryOption, withMissing } from '../recovery/option';
@@ -34,7 +35,7 @@ export interface RecoveryCase {
   readonly actions: readonly TimedAction[];
   /** Whether the service, or one that it needs, is stopped to free memory. */
   readonly isPreempted: boolean;
-  /** Whether `verify` counts the service as down. An application counts if it is down through such a service. */
+  /** Whether `verify` counts the service as down. An application also counts if it is down through such a service. */
   readonly isDown: boolean;
   /** If every domain controller is destroyed, or may be: when the first is back. */
   readonly domainBack: Figure | undefined;
@@ -67,11 +68,13 @@ export const tableServices = memoize((cluster: Cluster): readonly Member[] => {
 /** Returns the function that fills `RecoveryCase.isDown`. */
 function downCheckOf(cluster: Cluster, outcome: FailureOutcome): (member: Member, option: RecoveryOption) => boolean {
   const down = new Set(outcome.down);
+  const lostNames = new Set(lostApplications(outcome).map(({ name }) => name));
   const isServiceDown = (member: Member): boolean => {
     const service = serviceOfMember(cluster, member);
     return service !== undefined && down.has(service);
   };
   return (member, option) => {
+    if (member.kind === 'application' && lostNames.has(member.name)) return true;
     if (down.size === 0) return false;
     if (member.kind === 'application')
       return !isBackByItself(option) && [...membersBehind(cluster, member)].some(isServiceDown);

@@ -284,18 +284,6 @@ export function interruptionsIn(
   );
 }
 
-/** Returns the periods of the outages of one service in their order. Periods that touch are one interruption. */
-export function joinedPeriods(outages: readonly Pick<PlannedOutage, 'periods'>[]): readonly OutagePeriod[] {
-  const all = outages.flatMap(({ periods }) => periods).sort((left, right) => left.from_ms - right.from_ms);
-  const joined: { from_ms: number; to_ms: number }[] = [];
-  for (const { from_ms, to_ms } of all) {
-    const last = joined.at(-1);
-    if (last && from_ms <= last.to_ms) last.to_ms = Math.max(last.to_ms, to_ms);
-    else joined.push({ from_ms, to_ms });
-  }
-  return joined;
-}
-
 /** Returns the services that are down until a host starts again although the cluster and its pools work. */
 export function waitingFor(
   step: HostUpdate,

@@ -14,7 +14,10 @@ function longestOf(outages: readonly Outage[]): number {
   return Math.max(0, ...outages.map(lengthOf));
 }
 
-/** Returns the subjects that are down for longer than in the baseline, in total or in one outage. */
+/**
+ * Returns the subjects that are down for longer than in the baseline, in total or in one outage. Outages are not joined
+ * here: a step that only widens the pause between two of them costs no uptime.
+ */
 export function subjectsDownLonger(run: Run, baseline: Run): readonly Subject[] {
   const known = groupBy(baseline.outages, keyOf);
   return [...groupBy(run.outages, keyOf)].flatMap(([key, outages]) => {

@@ -2,11 +2,13 @@
 import type { Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { memberOfSubject } from '../../run/applications';
+import { longestOutage } from '../../run/joined-outages';
 import type { Run } from '../../run/trace';
 import { distinct, isSameList } from '../../util/arrays';
+import { causedOutagesIn } from '../failures/caused-outages';
 import type { FailureSimulator } from '../failures/simulator';
 import { subjectsDownLonger } from './longer-outages';
-import { longestOutagesIn, type MissedRto, missedRtosIn } from './missed-targets';
+import { type MissedRto, missedRtosIn } from './missed-targets';
 import type { StepRisks } from './second-failure';
 import type { HostUpdate } from './update-host';
 
@@ -38,10 +40,10 @@ function memoryMovesOf({ updates }: UpdatesFromStart): readonly string[] {
 }
 
 function downLongerIn(cluster: Cluster, run: Run, baseline: Run, atRest: Run): OtherStart['downLonger'] {
-  const longestOf = longestOutagesIn(cluster, run, atRest);
+  const outagesOf = causedOutagesIn(cluster, run, atRest);
   const members = subjectsDownLonger(run, baseline).flatMap((subject) => memberOfSubject(cluster, subject) ?? []);
   return distinct(members)
-    .map((member) => ({ member, ms: longestOf(member) }))
+    .map((member) => ({ member, ms: longestOutage(outagesOf(member)) }))
     .filter(({ ms }) => ms > 0);
 }
 

@@ -9,13 +9,14 @@ import { allGroups, membersOf } from '../../model/guest-clusters';
 import { availabilityGroupOf, hasAvailabilityGroup } from '../../model/replicas';
 import { machinesWithoutHost } from '../../model/unclustered';
 import { hasLiveMigration } from '../../model/workgroup';
-import { applicationsOffByDesign } from '../../run/applications';
+import { applicationsOffByDesign, memberOutagesIn } from '../../run/applications';
 import type { TimedAction } from '../../run/input';
+import { joinedLengths } from '../../run/joined-outages';
+import { totalDuration } from '../../run/outages';
 import { endState, type ClusterState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { distinct, sumBy, unique } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
-import { causedOutagesIn, outageLengthsIn } from '../failures/applications';
 import type { Loss } from '../failures/losses';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { placementSnapshot, type PlacementSnapshot } from '../placement/snapshot';
@@ -107,7 +108,7 @@ export interface Maintenance {
    */
   readonly orderedBy: 'request' | 'replicas' | 'priority' | 'file';
   readonly steps: readonly MaintenanceStep[];
-  /** Each application that should serve, with the total length of its outages and that of each; Infinity if it stays down. */
+  /** Each application that should serve, with the total length of its outages and that of each joined one; Infinity if it stays down. */
   readonly applications: readonly {
     readonly name: string;
     readonly ms: number;
@@ -602,8 +603,7 @@ function* planOfRun(
     });
   }
 
-  const outageOf = outageLengthsIn(cluster, run, undefined);
-  const outagesOf = causedOutagesIn(cluster, run, undefined);
+  const outagesOf = memberOutagesIn(cluster, run);
   const downAtRest = simulator.atRest.lost;
   return {
     ...found,
@@ -613,8 +613,8 @@ function* planOfRun(
       .filter(({ name }) => !applicationsOffByDesign(cluster).has(name))
       .map((application) => ({
         name: application.name,
-        ms: outageOf(application),
-        lengths_ms: outagesOf(application).map(({ from_ms, to_ms }) => (to_ms ?? Infinity) - from_ms),
+        ms: totalDuration(outagesOf(application)),
+        lengths_ms: joinedLengths(outagesOf(application)),
       })),
     missedRtos: missedRtosIn(cluster, run, simulator.atRest.run),
     downAtRest,

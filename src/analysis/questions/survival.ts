@@ -12,7 +12,7 @@ import { FailureSimulator } from '../failures/simulator';
 import { untestedAmong } from '../failures/untested';
 import { simulatorOf } from '../result/result';
 import { verifyRequired } from '../tolerance/required';
-import { type DesignFailures, findNotTolerated } from '../tolerance/single-faults';
+import { type DesignFailures, findNotTolerated, type SingleFaults } from '../tolerance/single-faults';
 import { checkSets, type Verification, type VerifyRequest, verifyTolerance } from '../tolerance/verify';
 import { cautiousCluster } from './cautious-cluster';
 import { affectsLocation } from './locations';
@@ -174,7 +174,7 @@ export function* toleranceQuestions(
 /** Returns the questions of the verdict that the side bar and the report give on failures. */
 export function failureQuestions(
   cluster: Cluster,
-  { atRest, results, notTolerated }: DesignFailures,
+  { atRest, results, notTolerated }: Pick<DesignFailures, keyof SingleFaults | 'notTolerated'>,
 ): Work<readonly OpenQuestion[]> {
   const faults = results.map(({ fault }) => fault);
   return toleranceQuestions(cluster, faults, 1, [atRest, ...results, ...present(notTolerated)]);

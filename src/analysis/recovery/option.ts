@@ -57,6 +57,7 @@ export interface DowntimePart extends Figure {
     | 'steps'
     | 'repair'
     | 'retries'
+    | 'between_outages'
     | 'node_boot'
     | 'restore'
     | 'start'

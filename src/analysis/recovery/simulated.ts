@@ -8,6 +8,7 @@ import { sharedVhdPlacesOf } from '../../model/needs/shared-vhds';
 import { reactionTimeOf } from '../../model/tiers';
 import { isOffByDesign, memberOutagesIn, subjectOfMember } from '../../run/applications';
 import { dataLossIn, failoversOf } from '../../run/data-loss';
+import { joinedDowntime } from '../../run/joined-outages';
 import { isRecurring, totalDuration } from '../../run/outages';
 import { type Run, type Outage, subjectKey } from '../../run/trace';
 import type { Wait, WaitReason } from '../../run/waits';
@@ -17,7 +18,8 @@ import { memoize } from '../../util/memoize';
 import { runToEnd } from '../../util/slices';
 import { repairTimeOf } from './rates';
 import { outageParts, type OutagePart } from '../downtime/parts';
-import { causedOutagesIn, outageLengthsIn, serviceOfMember } from '../failures/applications';
+import { serviceOfMember } from '../failures/applications';
+import { causedOutagesIn } from '../failures/caused-outages';
 import { recoversWithItsMembers } from '../failures/group-traits';
 import { longestObstacle, lossFor } from '../failures/losses';
 import { findService } from '../failures/services';
@@ -44,7 +46,8 @@ interface ReadRun {
   readonly outageOf: (member: Member) => number;
   /** Whether retries would interrupt it indefinitely. */
   readonly recurs: (member: Member) => boolean;
-  readonly partsOf: (member: Member) => readonly OutagePart[];
+  /** The simulated parts of its downtime, and the short times between its outages. */
+  readonly partsOf: (member: Member) => readonly DowntimePart[];
   readonly lossOf: (member: Member) => Figure;
 }
 
@@ -60,9 +63,14 @@ function readRun({ cluster, atRest }: FailureSimulator, run: Run): ReadRun {
     memberOutagesIn(cluster, run)(member).some((outage) => isRecurring(run, outage));
   return {
     run,
-    outageOf: (member) => (recurs(member) ? Infinity : totalDuration(outagesOf(member))),
+    outageOf: (member) => (recurs(member) ? Infinity : joinedDowntime(outagesOf(member))),
     recurs,
-    partsOf: (member) => outageParts(cluster, run, member, outagesOf(member)),
+    partsOf: (member) => {
+      const outages = outagesOf(member);
+      const simulated = outageParts(cluster, run, member, outages).map(simulatedPart);
+      const between_ms = joinedDowntime(outages) - totalDuration(outages);
+      return between_ms > 0 ? [...simulated, { kind: 'between_outages', ms: between_ms }] : simulated;
+    },
     lossOf: (member) =>
       failovers.length > 0 && isDataOwner(member)
         ? largestFigure(failoversOf(cluster, member, failovers).flatMap((one) => lossByEvent(cluster, run, one)))
@@ -112,7 +120,7 @@ function partsOf(
   rest: DowntimePart['kind'],
 ): readonly DowntimePart[] {
   const total_ms = read.outageOf(member);
-  const reconnect_ms = sumBy(read.partsOf(member), ({ why, ms }) => (why === 'reconnect' ? ms : 0));
+  const reconnect_ms = sumBy(read.partsOf(member), ({ kind, ms }) => (kind === 'reconnect' ? ms : 0));
   const untilOnline = divided(total_ms - reconnect_ms, first, rest);
   return divided(total_ms, untilOnline, 'reconnect');
 }
@@ -135,7 +143,6 @@ const longestWaitAfterRepair = memoize((cluster: Cluster): number => {
 
 /** The runs after one outcome. Those with the repair are made when they are first needed. */
 export class SimulatedRecovery {
-  readonly #atRest: (member: Member) => number;
   readonly #failed: ReadRun;
   readonly #recovered: ReadRun | undefined;
   readonly #outages: ReadonlyMap<string, readonly Outage[]>;
@@ -151,8 +158,7 @@ export class SimulatedRecovery {
     readonly recovery: Recovery | undefined,
     readonly repairTime = repairTimeOf(simulator.cluster, outcome.faults),
   ) {
-    const { cluster, atRest } = simulator;
-    this.#atRest = outageLengthsIn(cluster, atRest.run, undefined);
+    const { cluster } = simulator;
     this.#failed = readRun(simulator, outcome.run);
     this.#recovered = recovery && readRun(simulator, recovery.run);
     this.destroyed = new DestroyedData(cluster, outcome.faults);
@@ -167,10 +173,11 @@ export class SimulatedRecovery {
 
   /** Checks whether a member should run, but does not even without a failure. */
   neverRuns(member: Member): boolean {
-    const { cluster, runsAtRest } = this.simulator;
+    const { cluster, atRest, runsAtRest } = this.simulator;
     if (isOffByDesign(cluster, member)) return false;
     const service = findService(cluster, subjectOfMember(member));
-    return this.#atRest(member) === Infinity || (service !== undefined && !runsAtRest(service));
+    const staysDown = totalDuration(memberOutagesIn(cluster, atRest.run)(member)) === Infinity;
+    return staysDown || (service !== undefined && !runsAtRest(service));
   }
 
   /** Returns the run in which a member is back without a repair. */
@@ -223,7 +230,7 @@ export class SimulatedRecovery {
       downtime: { ms },
       dataLoss,
       parts: isAutomatic
-        ? read.partsOf(member).map(simulatedPart)
+        ? read.partsOf(member)
         : partsOf(read, member, [{ kind: 'reaction', ms: reactionTimeOf(cluster) }], 'steps'),
       actions: read.run.input.actions,
       obstacle: service && lossFor(service, obstacle),

@@ -1,13 +1,12 @@
 /**
- * The result of a run (docs/simulation.md#marks): its mark, its outages, and what keeps it from being green. Every screen,
+ * The result of a run (docs/simulation.md#marks): its outages, and what keeps it from being green. Every screen,
  * command and report shows this result and adds no judgement of its own.
  */
 
-import { ignoredValues } from '../../checks/ignored-values';
 import { isDriveAction } from '../../language/schema/actions';
 import type { Cluster } from '../../model/cluster';
 import { faultKinds } from '../../model/kinds';
-import { applicationsOffByDesign, memberOutagesIn, applicationsWithoutHost } from '../../run/applications';
+import { applicationsOffByDesign, memberOutagesIn } from '../../run/applications';
 import { dataLossIn } from '../../run/data-loss';
 import { historyOf } from '../../run/history';
 import { totalDuration } from '../../run/outages';
@@ -35,7 +34,7 @@ import { untestedAmong } from '../failures/untested';
 import { awaitedMembers } from './applications';
 import { failedMovesIn, type FailedMove } from './failed-moves';
 import { startingForms } from './late-starts';
-import { allConcerns, markOf, type Concern, type Mark } from './mark';
+import { allConcerns, type Concern } from './concerns';
 import { runsWithOtherVotes } from './other-votes';
 import { poolLossesIn } from './pool-losses';
 import {
@@ -46,8 +45,6 @@ import {
   type OutageReason,
 } from './reasons';
 import { exceededRtos } from './rto';
-
-export type { Mark };
 
 /** A service or application with outages, or a workload that was down for longer than its virtual machine. */
 export interface Affected {
@@ -79,10 +76,9 @@ export interface WorseVote {
 /** The outcome of a run, with what only a scenario has: workloads, repeated outages, actions and expectations. */
 export interface RunResult {
   readonly outcome: Outcome;
-  /** A service, an application or the cluster is down at the end, so the mark is red. */
+  /** A service, an application or the cluster is down at the end. */
   readonly staysDown: boolean;
-  /** These three are computed when they are first read, because they can take further runs. */
-  readonly mark: Mark;
+  /** These two are computed when they are first read, because they can take further runs. */
   readonly concerns: readonly Concern[];
   readonly worseVote: WorseVote | undefined;
   readonly services: readonly Service[];
@@ -332,22 +328,17 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
       untested: untested !== undefined,
       failed_move: failedMoves.length > 0,
       beside_machines: besideMachines.length > 0,
-      without_host: applicationsWithoutHost(cluster).length > 0,
       down_at_start: downAtStart.length > 0,
       cut_short: isCutShort,
       failed_expectation: failedExpectations > 0,
       lucky_vote: worseVote() !== undefined,
       exceeded_rto: exceededRtos(run, cluster).length > 0,
-      ignored_value: ignoredValues(cluster).length > 0,
     };
     return allConcerns.filter((concern) => applies[concern]);
   });
   return {
     outcome,
     staysDown,
-    get mark() {
-      return markOf(staysDown, concerns());
-    },
     get concerns() {
       return concerns();
     },

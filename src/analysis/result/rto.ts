@@ -1,9 +1,10 @@
-/** Holds the outages of a run to the RTOs of the design. Each failure of a scenario has the whole RTO for itself. */
+/** Holds the outages of a run to the RTOs of the design. Each failure has the whole RTO for itself, and so has each joined outage. */
 
 import type { Cluster } from '../../model/cluster';
 import { tierHoldersOf, type TierHolder } from '../../model/tiers';
 import { memberOfSubject, memberOutagesIn } from '../../run/applications';
 import { scopeBetween, timeOfFailure } from '../../run/failure-scope';
+import { joinedDowntime, joinOutages } from '../../run/joined-outages';
 import { totalDuration } from '../../run/outages';
 import type { Run, Subject } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
@@ -16,6 +17,8 @@ export interface TimedDowntime {
   readonly outage_ms: number;
   readonly rto_ms: number;
   readonly isMissed: boolean;
+  /** Whether it includes short times between outages. */
+  readonly isJoined: boolean;
 }
 
 const tiersByHolder = memoize(tierHoldersOf);
@@ -29,16 +32,22 @@ function worstDowntime(cluster: Cluster, run: Run, holder: TierHolder): TimedDow
   const tier = tiersByHolder(cluster).get(holder);
   const outages = memberOutagesIn(cluster, run)(holder);
   if (!tier || outages.length === 0 || totalDuration(outages) === Infinity) return undefined;
-  const downtimes = [...groupBy(outages, (outage) => timeOfFailure(run.events, outage))].flatMap(
-    ([failed_ms, caused]) => {
-      if (failed_ms === undefined) return [];
-      const scope = scopeBetween(cluster, run.events, failed_ms, caused.at(-1)?.to_ms ?? Infinity);
-      const outage_ms = totalDuration(caused);
-      const { rto_ms } = targetsOfHolder(cluster, holder, tier, scope);
-      const isMissed = missedRtoOf(cluster, holder, scope, outage_ms) !== undefined;
-      return rto_ms < Infinity ? { holder, outage_ms, rto_ms, isMissed } : [];
-    },
-  );
+  const caused = outages.flatMap(({ began, from_ms, to_ms }) => {
+    const failed_ms = timeOfFailure(run.events, { began, from_ms });
+    return failed_ms === undefined ? [] : { from_ms, to_ms, failed_ms };
+  });
+  const byFailure = groupBy(caused, ({ failed_ms }) => failed_ms).values();
+  const joined = joinOutages(caused)
+    .map(({ parts }) => parts)
+    .filter((parts) => parts.length > 1);
+  const downtimes = [...byFailure, ...joined].flatMap((parts) => {
+    const scope = scopeBetween(cluster, run.events, parts[0].failed_ms, parts.at(-1)?.to_ms ?? Infinity);
+    const outage_ms = joinedDowntime(parts);
+    const { rto_ms } = targetsOfHolder(cluster, holder, tier, scope);
+    const isMissed = missedRtoOf(cluster, holder, scope, outage_ms) !== undefined;
+    const isJoined = outage_ms > totalDuration(parts);
+    return rto_ms < Infinity ? { holder, outage_ms, rto_ms, isMissed, isJoined } : [];
+  });
   return downtimes.sort(largestExcessFirst)[0];
 }
 

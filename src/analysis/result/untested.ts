@@ -1,24 +1,22 @@
 /** Finds out why the expectations of a scenario prove nothing, although they all hold. */
-import { startWarnings } from '../../checks/start-warnings';
-import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { durationOf } from '../../model/duration';
-import type { Storage } from '../../model/elements';
-import { guestPoolsOf } from '../../model/pools';
-import type { TimedExpectation } from '../../run/input';
+import { memberOfSubject } from '../../run/applications';
+import { endsBeforeAnAction, type TimedExpectation } from '../../run/input';
 import { isAvailable } from '../../run/outages';
-import { declaredSubjects, findSubject } from '../../run/subjects';
+import { findSubject } from '../../run/subjects';
 import type { ExpectationVerdict, Run, Subject, TraceEvent } from '../../run/trace';
 import type { UntestedFaults } from '../failures/outcome';
+import { blockingDoubtOf } from '../verdict/doubted-services';
+import type { Doubt } from '../verdict/doubts';
 import { runsWithOtherVotes } from './other-votes';
 import { runResult } from './result';
 
 export type UntestedScenario =
   | { readonly kind: 'cut_off' }
-  | { readonly kind: 'guest_pool'; readonly pool: Storage }
   | { readonly kind: 'faults'; readonly untested: UntestedFaults }
   | { readonly kind: 'refused' | 'too_early'; readonly verdict: ExpectationVerdict; readonly action: TraceEvent }
-  | { readonly kind: 'may_not_start'; readonly verdict: ExpectationVerdict; readonly warning: Finding }
+  | { readonly kind: 'doubt'; readonly verdict: ExpectationVerdict; readonly doubt: Doubt }
   | { readonly kind: 'lucky_vote'; readonly verdict: ExpectationVerdict; readonly node: Subject }
   | { readonly kind: 'never_serves' | 'no_services'; readonly verdict: ExpectationVerdict };
 
@@ -38,15 +36,14 @@ function waitsPast({ statement: { time }, since_ms }: TimedExpectation, action: 
   return time?.kind === 'within' && since_ms + (durationOf(time.duration) ?? 0) > action.time_ms;
 }
 
-/** Returns a warning that can keep from starting what an expectation wants to run. What spans several roles depends on any of them. */
-function startWarningOf(cluster: Cluster, expectation: TimedExpectation): Finding | undefined {
+/** Returns a doubt about what an expectation wants to run. An expectation of an outage stays tested. */
+function doubtAbout(cluster: Cluster, expectation: TimedExpectation): Doubt | undefined {
   const { term } = expectation.statement;
   if (!term || !(term.kind === 'state' ? isAvailable(term.state.text) : isAboutServing(expectation))) return undefined;
-  const subject = 'subject' in term ? findSubject(cluster, term.subject) : undefined;
-  const warnings = startWarnings(cluster);
-  if (!subject || ['application', 'guest_cluster', 'nlb_cluster'].includes(subject.kind)) return warnings[0];
-  const declaration = declaredSubjects[subject.kind](cluster).get(subject.name.toLowerCase())?.declaration;
-  return warnings.find(({ place }) => place.declaration === declaration);
+  if (!('subject' in term)) return blockingDoubtOf(cluster);
+  const subject = findSubject(cluster, term.subject);
+  const member = subject && memberOfSubject(cluster, subject);
+  return member && blockingDoubtOf(cluster, member);
 }
 
 function failureWithOtherVote(cluster: Cluster, run: Run): UntestedScenario | undefined {
@@ -61,14 +58,14 @@ function failureWithOtherVote(cluster: Cluster, run: Run): UntestedScenario | un
 export function untestedScenario(cluster: Cluster, run: Run): UntestedScenario | undefined {
   const { outcome, refused, services, failedExpectations, isCutShort } = runResult(cluster, run);
   if (failedExpectations > 0) return undefined;
-  if (isCutShort && (run.bounded || run.verdicts.length > 0)) return { kind: 'cut_off' };
+  // After the last action, a limit of time leaves no expectation undecided: an open one fails.
+  if (isCutShort && (run.bounded || (run.verdicts.length > 0 && endsBeforeAnAction(run.input))))
+    return { kind: 'cut_off' };
   if (outcome.untested) return { kind: 'faults', untested: outcome.untested };
-  const [pool] = guestPoolsOf(cluster);
-  if (pool && run.verdicts.length > 0) return { kind: 'guest_pool', pool };
   for (const [index, verdict] of run.verdicts.entries()) {
     const expectation = run.input.expectations[index];
-    const warning = expectation && startWarningOf(cluster, expectation);
-    if (warning) return { kind: 'may_not_start', verdict, warning };
+    const doubt = expectation && doubtAbout(cluster, expectation);
+    if (doubt) return { kind: 'doubt', verdict, doubt };
     if (!expectation || !isAboutServing(expectation)) continue;
     if (verdict.neverServes) return { kind: 'never_serves', verdict };
     if (expectation.statement.term?.kind === 'all_services' && services.length === 0)

@@ -11,13 +11,14 @@ import { unsatisfiableAfter } from './affinity/unsatisfiable-after';
 import { withPurchases } from './capacity/memory-fixes';
 import { notTolerant } from './capacity/not-tolerant';
 import { ruleMissesPlacement } from './capacity/rule-misses-placement';
+import { applicationsLeftDown } from './design/application-losses';
 import { missedRequirements } from './design/must-survive';
 import { notVerified, unexplainedFailures } from './design/not-tolerant';
 import { singlePointsOfFailure } from './design/single-point-of-failure';
 import { sitesMissing } from './design/site-missing';
 import { targetsNotMet } from './design/target-not-met';
-import { shareNeeds } from './storage/share-needs';
-import { checkTolerance } from './tolerance';
+import { shareNeeds } from '../../checks/share-needs';
+import { checkTolerance, toleratesPlace } from './tolerance';
 
 /**
  * Runs the rules that need simulations, and applies comments and `rules` to their findings. `found`: the findings of the other rules, if the
@@ -39,6 +40,7 @@ export function* findingsWithoutPurchases(
     ...unsatisfiableAfter(cluster, tolerance),
     ...(yield* ruleMissesPlacement(design, tolerance)),
     ...(yield* unexplainedFailures(design, tolerance, shown)),
+    ...applicationsLeftDown(tolerance.applicationLosses, toleratesPlace(cluster)),
     ...(yield* missedRequirements(design, simulator)),
     ...notVerified(cluster, tolerance),
     ...(yield* singlePointsOfFailure(design, simulator, tolerance)),

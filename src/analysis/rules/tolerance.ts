@@ -1,9 +1,10 @@
 /** Simulates the node failures that a cluster claims to tolerate, and sorts those that it does not survive by the rule that reports them. */
 import { attributeIn } from '../../checks/edits/text';
 import { writtenValueOf } from '../../checks/queries/syntax';
-import { blockHeaderOf, type Place } from '../../language/declaration';
+import { blockHeaderOf, type Place, type Severity } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
+import { statesTolerance } from '../../model/must-survive';
 import { countOf } from '../../util/text';
 import type { Loss } from '../failures/losses';
 import { isFatal, narrowOutcome, type Outcome } from '../failures/outcome';
@@ -11,6 +12,7 @@ import type { FailureSimulator } from '../failures/simulator';
 import { pack } from '../placement/packing';
 import { placementProblem, type PlacementProblem } from '../failures/placement-problem';
 import type { Progress } from '../progress';
+import { ApplicationLosses, type ApplicationLoss } from '../tolerance/application-losses';
 import { checkNodeFailures } from '../tolerance/node-failures';
 import { hasOvercommittedNode, snapshotBefore, waitingGroups } from '../tolerance/shortage';
 import { rolesKeptOffline, strictRulesOf } from './affinity/strict-rules';
@@ -44,6 +46,8 @@ export interface ToleranceFailures {
   readonly misses: Outcome[];
   /** Failures with another cause than missing memory. */
   readonly others: Outcome[];
+  /** Applications that stay down after failures that are survived. They are only searched for if the design states its tolerance. */
+  readonly applicationLosses: readonly ApplicationLoss[];
   /** False if some combinations were skipped. */
   readonly isComplete: boolean;
   /** A node has too little memory for the groups that start on it, so no failure was simulated. */
@@ -109,15 +113,18 @@ export function* checkTolerance(simulator: FailureSimulator): Generator<Progress
   const { cluster, services, atRest } = simulator;
   // capacity/node-overcommitted comes first: its fix changes the placement.
   const isOvercommitted = hasOvercommittedNode(simulator);
+  const hasRequiredApplications = statesTolerance(cluster) && cluster.applications.all.length > 0;
+  const applications = hasRequiredApplications ? new ApplicationLosses(cluster) : undefined;
   const { counterexamples, isComplete } =
     isFatal(atRest) || services.length === 0 || cluster.tolerates < 1 || isOvercommitted
       ? { counterexamples: [atRest].filter(isFatal), isComplete: true }
-      : yield* checkNodeFailures(simulator, cluster.tolerates);
+      : yield* checkNodeFailures(simulator, cluster.tolerates, Infinity, applications);
   const found: ToleranceFailures = {
     shortfalls: [],
     conflicts: [],
     misses: [],
     others: [],
+    applicationLosses: applications?.found ?? [],
     isComplete,
     isOvercommitted,
   };
@@ -131,6 +138,11 @@ export function* checkTolerance(simulator: FailureSimulator): Generator<Progress
 /** Checks whether the cluster survived all node failures that were simulated. */
 export function isTolerant({ shortfalls, conflicts, misses, others }: ToleranceFailures): boolean {
   return shortfalls.length + conflicts.length + misses.length + others.length === 0;
+}
+
+/** An outage without a failure is an error. So is one after node failures, if the design states that it tolerates them. */
+export function severityOfOutage(cluster: Cluster, { faults }: Pick<Outcome, 'faults'>): Severity {
+  return faults.length === 0 || statesTolerance(cluster) ? 'error' : 'warning';
 }
 
 /** Returns the place of `tolerates`, or the header of the cluster if it is not set. */

@@ -1,6 +1,6 @@
 /** What keeps a failure in a table from being green: the same as in the results of its runs. */
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
-import { allConcerns, type Concern } from '../result/mark';
+import { allConcerns, type Concern } from '../result/concerns';
 import { runResult } from '../result/result';
 
 /** Returns the concerns of the runs that keep no further service down, the most serious first. A late start is not due to a failure. */

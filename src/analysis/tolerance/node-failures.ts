@@ -4,6 +4,7 @@ import type { Outcome } from '../failures/outcome';
 import type { FailureSimulator } from '../failures/simulator';
 import { groupMemoryMb } from '../placement/snapshot';
 import type { Progress } from '../progress';
+import type { ApplicationLosses } from './application-losses';
 import { snapshotBefore } from './shortage';
 import { checkSets, counterexampleOf } from './verify';
 
@@ -33,13 +34,16 @@ export function* checkNodeFailures(
   simulator: FailureSimulator,
   failures: number,
   enough = Infinity,
+  applications?: ApplicationLosses,
 ): Generator<Progress, NodeTolerance, undefined> {
   const { nodes, groups } = simulator.cluster;
   const faults = heaviestFirst(simulator);
   const maxRuns = Math.min(limits.runs, (limits.movedGroups * nodes.all.length) / (failures * groups.all.length));
   const found: Outcome[] = [];
   let [done, isComplete] = [0, true];
-  for (const { result } of checkSets(simulator, faults, failures, { provesNodes: true, maxRuns })) {
+  // The proof passes over services that are not protected, but an application can need them.
+  const provesNodes = !applications || simulator.services.every(({ unprotected }) => unprotected === undefined);
+  for (const { result } of checkSets(simulator, faults, failures, { provesNodes, maxRuns }, applications)) {
     if (typeof result === 'object') found.push(result);
     done += 1;
     if (result === 'skipped' || done > limits.sets) isComplete = false;

@@ -1,7 +1,8 @@
 /** Gives the effects of a single fault the times that `targets` counts. */
 import type { Member } from '../../model/applications';
 import { memberOfSubject } from '../../run/applications';
-import { outageLengthsIn, serviceOfMember } from '../failures/applications';
+import { serviceOfMember } from '../failures/applications';
+import { downtimesIn } from '../failures/caused-outages';
 import type { Effect } from '../failures/outcome';
 import type { Service } from '../failures/services';
 import type { FailureSimulator, FailureOutcome } from '../failures/simulator';
@@ -13,7 +14,7 @@ export function plannedEffects(
   outcomes: readonly FailureOutcome[],
 ): (effect: Effect) => Effect {
   const { cluster, services, atRest } = simulator;
-  const lengths = outcomes.map(({ run }) => outageLengthsIn(cluster, run, atRest.run));
+  const lengths = outcomes.map(({ run }) => downtimesIn(cluster, run, atRest.run));
   // The roles of a guest cluster have no effect of their own.
   const missedRtos = new Map<Service | Member, number>(
     outcomes

@@ -21,6 +21,11 @@ export function undeclaredKinds(cluster: Cluster, chosen: VerifyRequest['kinds']
   );
 }
 
+/** Checks whether `must_survive` asks for the loss of a node, which `tolerates = 0` never tries. */
+export function skipsRequiredNodes({ tolerates, settings }: Cluster): boolean {
+  return tolerates === 0 && settings?.values.must_survive?.includes('node') === true;
+}
+
 /** Checks whether `tolerates` or `must_survive` asks for the loss of some elements together. */
 export function isRequired(cluster: Cluster, faults: readonly Fault[]): boolean {
   if (faults.every(({ kind }) => kind === 'node')) return faults.length <= cluster.tolerates;

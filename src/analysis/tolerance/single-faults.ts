@@ -6,7 +6,7 @@ import { failsWith } from '../../model/needs/failures';
 import { endState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { faultKinds, type FaultKind } from '../../model/kinds';
-import { outageLengthsIn } from '../failures/applications';
+import { downtimesIn } from '../failures/caused-outages';
 import { evenlyDividedLinks } from '../failures/assumptions';
 import { elementsFailedBy, possibleFaults, isCabledNetwork, isRedundant, type Fault } from '../failures/faults';
 import {
@@ -23,9 +23,10 @@ import {
 } from '../failures/outcome';
 import type { Service } from '../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
-import type { Progress } from '../progress';
-import type { Concern } from '../result/mark';
+import type { Progress, Work } from '../progress';
+import type { Concern } from '../result/concerns';
 import { exceededRtos, type TimedDowntime } from '../result/rto';
+import { ApplicationLosses, type ApplicationLoss } from './application-losses';
 import { concernsOfOutcomes } from './concerns';
 import { checkNodeFailures } from './node-failures';
 import { worstWithRecovery } from '../recovery/recoverable';
@@ -64,6 +65,11 @@ export interface SingleFaults {
 /** A kind with more elements is only simulated on request: it would take minutes. */
 export const maxFaultsOfKind = 500;
 
+/** Checks whether the search for single failures leaves out an element, because it fails its parts instead. */
+export function isLeftOut(cluster: Cluster, fault: Fault): boolean {
+  return (isCabledNetwork(cluster, fault) || isRedundant(cluster, fault)) && !mustSurvive(cluster, fault);
+}
+
 function holdersOfOutdated({ cluster, atRest }: FailureSimulator, outcome: FailureOutcome): readonly string[] {
   const isOutdated = ({ run }: FailureOutcome, name: string): boolean =>
     endState(run).get('replica', name, 'state') === 'outdated';
@@ -96,7 +102,7 @@ function outcomesWithWorkloads(simulator: FailureSimulator, fault: Fault): Retur
   const outcomes = simulator.outcomes([fault]);
   if (cluster.workloads.all.length === 0) return outcomes;
   const extended = (outcome: FailureOutcome): FailureOutcome => {
-    const outageOf = outageLengthsIn(cluster, outcome.run, atRest.run);
+    const outageOf = downtimesIn(cluster, outcome.run, atRest.run);
     const interrupted = outcome.interrupted.map(({ service, outage_ms }) => ({
       service,
       outage_ms: service.machine?.workloads.length ? outageOf(service.machine) : outage_ms,
@@ -116,6 +122,8 @@ export interface SingleFaultOptions {
   readonly findsConcerns?: boolean;
   /** Whether a pool of Storage Spaces Direct also fails as a whole. Only `readOutcome` gets that failure. */
   readonly includesPools?: boolean;
+  /** Whether the elements that are redundant in themselves fail like all others. */
+  readonly includesLeftOut?: boolean;
   /** Whether the interruption of a virtual machine lasts until its workloads have started. */
   readonly includesWorkloads?: boolean;
   /** Gets each outcome of a fault, not only the worst, and can simulate more. */
@@ -137,16 +145,16 @@ export function* listSingleFaults(
     searchesSteps = false,
     findsConcerns = false,
     includesPools = false,
+    includesLeftOut = false,
     includesWorkloads = false,
     readOutcome,
     onOutcome,
   }: SingleFaultOptions = {},
 ): Generator<Progress, SingleFaults, undefined> {
   const { cluster, atRest, runsAtRest } = simulator;
-  const all = possibleFaults(cluster, kinds).filter(
-    (fault) => !isCabledNetwork(cluster, fault) || mustSurvive(cluster, fault),
-  );
-  const redundant = new Set(all.filter((fault) => isRedundant(cluster, fault) && !mustSurvive(cluster, fault)));
+  const isOmitted = (fault: Fault): boolean => !includesLeftOut && isLeftOut(cluster, fault);
+  const all = possibleFaults(cluster, kinds).filter((fault) => fault.kind !== 'network' || !isOmitted(fault));
+  const redundant = new Set(all.filter(isOmitted));
   const others = all.filter((fault) => !redundant.has(fault) || (includesPools && fault.kind === 'storage'));
   const skipped = kinds.filter((kind) => others.filter((fault) => fault.kind === kind).length > maxFaultsOfKind);
   const faults = others.filter(({ kind }) => !skipped.includes(kind)).filter(isTried);
@@ -186,14 +194,31 @@ export function* listSingleFaults(
 export interface DesignFailures extends SingleFaults {
   /** Several nodes whose failure at once the design should tolerate, but does not survive. */
   readonly notTolerated: Outcome | undefined;
+  /** The search for them has left out combinations, because there are too many. */
+  readonly skipsNodeSets: boolean;
+  /** The applications that only stay down if several nodes fail at once. */
+  readonly lostWithNodes: readonly ApplicationLoss[];
+}
+
+function* searchNodeSets(
+  simulator: FailureSimulator,
+  applications?: ApplicationLosses,
+): Work<Omit<DesignFailures, keyof SingleFaults>> {
+  const { cluster, atRest } = simulator;
+  if (cluster.tolerates < 2 || atRest.down.length > 0)
+    return { notTolerated: undefined, skipsNodeSets: false, lostWithNodes: [] };
+  const { counterexamples, isComplete } = yield* checkNodeFailures(simulator, cluster.tolerates, 1, applications);
+  const [first] = counterexamples;
+  return {
+    notTolerated: first && first.faults.length > 1 ? first : undefined,
+    skipsNodeSets: !first && !isComplete,
+    lostWithNodes: applications?.found.filter(({ faults }) => faults.length > 1) ?? [],
+  };
 }
 
 /** Looks for several nodes whose failure at once a design should tolerate, but does not survive. */
-export function* findNotTolerated(simulator: FailureSimulator): Generator<Progress, Outcome | undefined, undefined> {
-  const { cluster, atRest } = simulator;
-  if (cluster.tolerates < 2 || atRest.down.length > 0) return undefined;
-  const [first] = (yield* checkNodeFailures(simulator, cluster.tolerates, 1)).counterexamples;
-  return first && first.faults.length > 1 ? first : undefined;
+export function* findNotTolerated(simulator: FailureSimulator): Work<Outcome | undefined> {
+  return (yield* searchNodeSets(simulator)).notTolerated;
 }
 
 /** Simulates each fault alone, and as many nodes at once as the design should tolerate. */
@@ -206,7 +231,9 @@ export function* designFailures(
     searchesSteps: true,
     findsConcerns: true,
   });
-  return { ...single, notTolerated: yield* findNotTolerated(simulator) };
+  const { cluster } = simulator;
+  const applications = cluster.applications.all.length > 0 ? new ApplicationLosses(cluster) : undefined;
+  return { ...single, ...(yield* searchNodeSets(simulator, applications)) };
 }
 
 /** Returns the single point of failure that each smaller one fails with, as a disk does with its storage. */

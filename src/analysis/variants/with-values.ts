@@ -11,6 +11,7 @@ import {
 } from '../../model/elements';
 import { withNodes } from '../../model/paths';
 import { isPool } from '../../model/pools';
+import { isWorkgroup } from '../../model/workgroup';
 import { memoize } from '../../util/memoize';
 
 /** Returns a cluster with changed values in its virtual machines. */
@@ -72,15 +73,18 @@ export function withPoolVolumeValues(cluster: Cluster, valuesOf: (disk: Disk) =>
 }
 
 /** A share on a computer that no design declares, and that therefore fails with nothing else. */
-const witnessShare = '\\\\new-witness\\quorum';
+const shareWitness = { model: 'node_and_file_share_majority', text: '\\\\new-witness\\quorum' } as const;
+const cloudWitness = { model: 'node_and_cloud_majority', text: 'storageaccount' } as const;
 
-/** Returns the cluster with a file share witness in a third place, which every release supports. */
+/** Returns the cluster with a witness in a third place: a file share or, without a domain, a cloud witness. */
 export const withWitness = memoize((cluster: Cluster): Cluster => {
   const { settings, quorum } = cluster;
   if (!settings) return cluster;
   const { block, declaration } = quorum ?? settings;
-  const witness = { text: witnessShare, key: witnessShare, quoted: true, place: { declaration, span: block.header } };
-  const values = { model: 'node_and_file_share_majority', witness, local_account: false, assumed: undefined } as const;
+  const needsCloud = isWorkgroup(cluster) && cluster.profile.quorumModels.includes(cloudWitness.model);
+  const { model, text } = needsCloud ? cloudWitness : shareWitness;
+  const witness = { text, key: text, quoted: true, place: { declaration, span: block.header } };
+  const values = { model, witness, local_account: false, assumed: undefined } as const;
   return {
     ...cluster,
     settings: { ...settings, values: { ...settings.values, witness_site: undefined } },

@@ -4,7 +4,9 @@ import { blockHeaderOf, type Declaration, type Place } from '../../language/decl
 import { blockSchema, topKeywords } from '../../language/schema/schema';
 import type { Span } from '../../language/span';
 import type { Attribute, Block, Value } from '../../language/tree';
+import { blocksIn } from '../../model/bind/element';
 import { isUnusedFact } from '../../model/bind/unused-facts';
+import { elementKinds, labelOfKind } from '../../model/kinds';
 import { nearest } from '../../util/text';
 import { attributeIn } from '../edits/text';
 
@@ -37,6 +39,23 @@ export function scenarioAt({ declaration, span }: Place): Block | undefined {
     block.items.some((item) => item.kind === 'block' && topKeywords.has(item.keyword.text)) ||
     comments.some((comment) => comment.text.startsWith('/*') && !comment.text.endsWith('*/'));
   return hidesOthers ? undefined : block;
+}
+
+/** Returns the blocks that contain a place, the outermost first. */
+export function blocksAround({ declaration, span }: Place): readonly Block[] {
+  const containsPlace = (block: Block): boolean => block.span.start <= span.start && span.start < block.span.end;
+  const around: Block[] = [];
+  for (let block = declaration.blocks.find(containsPlace); block; block = blocksIn(block).find(containsPlace))
+    around.push(block);
+  return around;
+}
+
+/** Returns the innermost element with a name that contains a place: `role SQL`. */
+export function elementNameAt(place: Place): string | undefined {
+  const block = blocksAround(place).findLast(
+    ({ keyword, label }) => label && Object.hasOwn(elementKinds, keyword.text),
+  );
+  return block?.label && `${labelOfKind(block.keyword.text)} ${block.label.text}`;
 }
 
 /** Checks whether a declaration has syntax errors. Elements or attributes that seem to be missing may then exist. */

@@ -11,30 +11,15 @@ import { requiredQuestions } from '../../analysis/questions/survival';
 import type { Cluster } from '../../model/cluster';
 import { reactionTimeOf } from '../../model/tiers';
 import { designAssumptions } from '../../presentation/assumptions';
-import { availabilityText, availabilityView } from '../../presentation/availability';
-import { allCutSetsText, cutSetsText } from '../../presentation/cut-sets';
-import type { Printout } from '../../presentation/printout';
+import { availabilityText, availabilityView, availabilityVerdict } from '../../presentation/availability';
+import { allCutSetsText, cutSetsText, allCutSetsVerdict, cutSetsVerdict } from '../../presentation/cut-sets';
 import { questionViews } from '../../presentation/questions/view';
 import type { QuestionView } from '../../protocol/questions';
 import { distinct } from '../../util/arrays';
-import {
-  printedOutcome,
-  formatJson,
-  type AvailabilityCall,
-  type CommandOutcome,
-  type CutSetsCall,
-  type OnProgress,
-} from '../call';
+import { printedOutcome, type AvailabilityCall, type CommandOutcome, type CutSetsCall, type OnProgress } from '../call';
 import { readSource, readToRun } from '../io/read';
-import {
-  namedJson,
-  notRunOutcome,
-  questionJson,
-  runWithProgress,
-  subjectOfText,
-  untestedJson,
-  withDesignErrors,
-} from './common';
+import { namedJson, questionJson, runWithProgress, subjectOfText, untestedJson, assumptionsJson } from './common';
+import { answerJson, notRunOutcome } from './verdicts';
 
 const minute_ms = 60_000;
 
@@ -67,10 +52,9 @@ function subjectReport({ subject, downtime_ms, contributions }: ExpectedDowntime
 }
 
 /** Creates the JSON output. */
-function report(cluster: Cluster, found: Availability, questions: readonly QuestionView[]): unknown {
+function report(cluster: Cluster, found: Availability, questions: readonly QuestionView[]): object {
   const { subjects, rated, withoutMttr, unrated, notCounted, untested, dataAtRisk } = found;
   return {
-    version: 1,
     subjects: subjects.map(subjectReport),
     open_questions: questions.map(questionJson),
     not_counted: notCounted.map(({ fault }) => namedJson(fault)),
@@ -82,7 +66,7 @@ function report(cluster: Cluster, found: Availability, questions: readonly Quest
       never_failing: faultNames(unrated),
       without_mttr: faultNames(withoutMttr),
       may_lose_data: dataAtRisk,
-      design: designAssumptions(cluster, distinct(rated.map(({ kind }) => kind))).map(({ text }) => text),
+      design: assumptionsJson(cluster, designAssumptions(cluster, distinct(rated.map(({ kind }) => kind)))),
     },
     not_tested: untested.map(untestedJson),
   };
@@ -96,18 +80,18 @@ export function availabilityCommand(call: AvailabilityCall, stdin: Uint8Array, o
   const simulator = new FailureSimulator(cluster);
   const found = runWithProgress(estimateAvailability(simulator, call.kinds), 'Downtime in a year', onProgress);
   const questions = questionViews(cluster, runWithProgress(requiredQuestions(simulator), 'Open questions', onProgress));
+  const verdict = availabilityVerdict(cluster, found, questions);
   return printedOutcome(
     call.format === 'json'
-      ? formatJson(report(cluster, found, questions))
-      : withDesignErrors(availabilityText(availabilityView(cluster, found, questions)), design),
+      ? answerJson(verdict, report(cluster, found, questions))
+      : availabilityText(verdict, availabilityView(cluster, found, questions)),
     true,
   );
 }
 
 /** Creates the JSON output. Every combination up to the order is checked, so the list is complete. */
-function describeCutSets({ of, order, sets, untested }: CutSets): unknown {
+function describeCutSets({ of, order, sets, untested }: CutSets): object {
   return {
-    version: 1,
     of: { kind: of.kind, name: of.name },
     order,
     complete: true,
@@ -116,9 +100,8 @@ function describeCutSets({ of, order, sets, untested }: CutSets): unknown {
   };
 }
 
-function describeAllCutSets({ order, alike, applications, untested }: AllCutSets): unknown {
+function describeAllCutSets({ order, alike, applications, untested }: AllCutSets): object {
   return {
-    version: 1,
     order,
     complete: true,
     alike: alike.map(({ services, sets }) => ({ services: services.map(namedJson), cut_sets: sets.map(faultNames) })),
@@ -134,19 +117,14 @@ export function cutSetsCommand(call: CutSetsCall, stdin: Uint8Array, onProgress:
   if (errors.length > 0) return notRunOutcome(call.format, documents[0]?.file ?? call.file, errors);
   const { order, kinds } = call;
   const simulator = new FailureSimulator(cluster);
-  const printed = (json: () => unknown, text: () => Printout): CommandOutcome =>
-    printedOutcome(call.format === 'json' ? formatJson(json()) : withDesignErrors(text(), design), true);
+  const isJson = call.format === 'json';
   if (call.of === undefined) {
     const all = runWithProgress(findAllCutSets(simulator, { order, kinds }), 'Combinations of failures', onProgress);
-    return printed(
-      () => describeAllCutSets(all),
-      () => allCutSetsText(cluster, all, kinds),
-    );
+    const json = (): string => answerJson(allCutSetsVerdict(cluster, all, kinds), describeAllCutSets(all));
+    return printedOutcome(isJson ? json() : allCutSetsText(cluster, all, kinds), true);
   }
   const of = subjectOfText(cluster, call.of, call.file);
   const found = runWithProgress(search(simulator, { of, order, kinds }), 'Combinations of failures', onProgress);
-  return printed(
-    () => describeCutSets(found),
-    () => cutSetsText(cluster, found, kinds),
-  );
+  const json = (): string => answerJson(cutSetsVerdict(cluster, found, kinds), describeCutSets(found));
+  return printedOutcome(isJson ? json() : cutSetsText(cluster, found, kinds), true);
 }

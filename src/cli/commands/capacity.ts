@@ -52,19 +52,13 @@ import {
   isSameAnswer,
 } from '../../presentation/capacity/alternatives';
 import { capacityText, type CapacityTopic, describeOtherAnswer } from '../../presentation/capacity/text';
+import { sizingVerdict } from '../../presentation/capacity/verdict';
 import { questionViews } from '../../presentation/questions/view';
 import { formatAction } from '../../presentation/verdict';
 import { distinct } from '../../util/arrays';
 import { lazy } from '../../util/memoize';
 import { formatList, paragraph } from '../../util/text';
-import {
-  printedOutcome,
-  formatJson,
-  UsageError,
-  type CapacityCall,
-  type CommandOutcome,
-  type OnProgress,
-} from '../call';
+import { printedOutcome, UsageError, type CapacityCall, type CommandOutcome, type OnProgress } from '../call';
 import {
   encodeSources,
   gatherSources,
@@ -75,15 +69,8 @@ import {
   type SourceFile,
 } from '../io/read';
 import { appliedOutcome, comparableTitle, editedSources, refusedTitle } from './apply';
-import {
-  hostNamed,
-  notRunOutcome,
-  runWithProgress,
-  untestedJson,
-  withDesignErrors,
-  withOutputFile,
-  questionJson,
-} from './common';
+import { hostNamed, runWithProgress, untestedJson, withOutputFile, questionJson } from './common';
+import { answerJson, notRunOutcome } from './verdicts';
 
 function limitReport({ why, after, actions, service, needsMb, largestFreeMb }: CapacityLimit): object {
   return {
@@ -217,7 +204,6 @@ function* report(
   const started = limit ? undefined : yield* verifyAllStarted(design, needed);
   const smallestMb = yield* smallestHostMb(withNodes(design).cluster, hosts);
   return {
-    version: 1,
     failures: request.failures,
     kinds: needed.kinds,
     vm_memory: request.vmMemory / bytesPerMb,
@@ -437,8 +423,9 @@ export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgres
     const sizing = { ...answers.sizing(), questions: answers.questions(), remarks: answers.remarks() };
     const equal = runWithProgress(withEqualNodes(design, sizing, sizingChoices(call)), 'Nodes needed', onProgress);
     const work = report(design, equal, answers.more(), answers.alternatives?.() ?? [], sizing);
-    return printedOutcome(formatJson(runWithProgress(work, 'Nodes needed', onProgress)), true);
+    const verdict = sizingVerdict(cluster, sizing, questionViews(cluster, sizing.questions));
+    return printedOutcome(answerJson(verdict, runWithProgress(work, 'Nodes needed', onProgress)), true);
   }
   const printed = hasNodes && asksForMore(cluster, call) ? answers : { ...answers, more: undefined };
-  return printedOutcome(capacityText(cluster, printed, firstTopic(call), withDesignErrors([], design)), true);
+  return printedOutcome(capacityText(cluster, printed, firstTopic(call)), true);
 }

@@ -2,6 +2,7 @@
 
 import path from 'node:path';
 import { simulationFindings } from '../../analysis/rules/rules';
+import type { Mark } from '../../analysis/verdict/verdict';
 import { fixAll } from '../../checks/fix';
 import { isPartialDesign } from '../../checks/run-rules';
 import { withLaterFindings } from '../../checks/suppressions';
@@ -10,7 +11,7 @@ import texts from '../../checks/rule-pages.json';
 import { checkReport, diagnosticsOf, type CheckReport, type FileDiagnostics } from '../../interchange/diagnostics';
 import { toSarif, type SarifRule } from '../../interchange/sarif';
 import type { Finding } from '../../language/declaration';
-import { answer, variants, type AnswerMark, type Printout } from '../../presentation/printout';
+import { answer, variants, type Printout } from '../../presentation/printout';
 import { groupBy, sumBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { paragraph } from '../../util/text';
@@ -56,7 +57,7 @@ function partsAlone(designs: readonly LoadedDesign[]): readonly string[] {
     .filter((file) => !checked.has(path.resolve(file)));
 }
 
-function markOf({ counts, parts }: CheckReport, isSuccess: boolean): AnswerMark {
+function markOf({ counts, parts }: CheckReport, isSuccess: boolean): Mark {
   if (!isSuccess) return 'red';
   return counts.warning > 0 || parts ? 'amber' : 'green';
 }

@@ -4,32 +4,27 @@
 
 import type { UntestedFaults } from '../../analysis/failures/outcome';
 import type { Progress } from '../../analysis/progress';
-import { errorFindings } from '../../checks/check';
-import { scenarioAt } from '../../checks/queries/syntax';
-import type { Diagnostic } from '../../interchange/diagnostics';
+import { designDoubts } from '../../analysis/verdict/doubts';
 import type { Problem } from '../../interchange/import/cluster/problems';
-import type { Finding } from '../../language/declaration';
 import { parseAction } from '../../language/parser/parse';
 import { isSubjectKind } from '../../language/schema/actions';
 import type { Word } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
-import type { Design } from '../../model/design';
 import { durationOf } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
-import { describeErrors, describeWhyUntested } from '../../presentation/assumptions';
-import { answer, withSummary, type Printout } from '../../presentation/printout';
+import { describeWhyUntested } from '../../presentation/assumptions';
 import { quoteAction, quoteTitle } from '../../presentation/shell-arguments';
 import { describeQuestion } from '../../presentation/questions/verdict';
+import type { Assumption } from '../../protocol/assumptions';
 import type { QuestionView } from '../../protocol/questions';
 import { inputOfScenario, problemsOfInput, type RunInput, type TimedAction } from '../../run/input';
 import { findSubject, machineSubject } from '../../run/subjects';
 import type { Subject } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
 import { formatList, nearest } from '../../util/text';
-import { printedOutcome, formatJson, UsageError, type CommandOutcome, type OnProgress } from '../call';
+import { UsageError, type CommandOutcome, type OnProgress } from '../call';
 import { layOut } from '../terminal/layout';
 import { withQuotedNames } from './action-names';
-import { diagnosticLines } from './diagnostics';
 import { exampleAction } from './example-action';
 
 /** Reads an action after `--at` or `--after`; its default time is 0s. Throws `UsageError`. */
@@ -136,34 +131,12 @@ export function unknownRuleError(code: string, known: readonly string[]): UsageE
   return new UsageError(`unknown rule '${code}'. ${hint}`);
 }
 
-/** Returns the answer of a command that cannot use a design because of errors in it. `what` says what was not done. */
-export function notRunOutcome(
-  format: 'text' | 'json',
-  file: string,
-  errors: readonly Diagnostic[],
-  what = 'Not simulated',
-): CommandOutcome {
-  if (format === 'json') return printedOutcome(formatJson({ version: 1, errors }), false);
-  const summary = answer('red', `${what}: fix these errors first.`);
-  return printedOutcome([withSummary([summary], diagnosticLines({ file, diagnostics: errors }))], false);
-}
-
 /** Sends standard output to the file that `-o` names, if any. */
 export function withOutputFile(outcome: CommandOutcome, file: string | undefined): CommandOutcome {
   if (file === undefined) return outcome;
   const { stdout } = outcome;
   const text = typeof stdout === 'string' ? stdout : layOut(stdout);
   return { ...outcome, stdout: '', writes: [{ file, bytes: new TextEncoder().encode(text) }] };
-}
-
-/** Returns the errors outside the scenarios. The checks that simulate are not run. */
-export function designErrors(design: Design): readonly Finding[] {
-  return errorFindings(design).filter(({ place }) => scenarioAt(place) === undefined);
-}
-
-/** Ends the text of an answer with a sentence about the errors of the design, if it has any. */
-export function withDesignErrors(text: Printout, design: Design): Printout {
-  return [...text, ...describeErrors(designErrors(design)).flatMap((sentence) => ['', sentence])];
 }
 
 /** Maximum number of progress messages of a task. */
@@ -187,6 +160,14 @@ interface Named {
 /** Returns a fault, service or other subject by its kind and name alone. */
 export function namedJson({ kind, name }: Named): Named {
   return { kind, name };
+}
+
+/** The verdict lists all. */
+const maxAssumedDoubts = 5;
+
+/** Returns the key `assumptions`. An answer also assumes that no doubt about its design matters. */
+export function assumptionsJson(cluster: Cluster, assumptions: readonly Assumption[]): readonly string[] {
+  return [...designDoubts(cluster).slice(0, maxAssumedDoubts), ...assumptions].map(({ text }) => text);
 }
 
 /** Returns an entry of `problems`. */

@@ -1,6 +1,7 @@
 /** `hacluster compare`: compares a design with a cluster or another design. */
 
 import path from 'node:path';
+import { withDoubtedTargets } from '../../analysis/changes/verdict';
 import { blamedReason } from '../../analysis/failures/losses';
 import type { Interruption } from '../../analysis/failures/outcome';
 import {
@@ -31,7 +32,7 @@ import { importBlocks } from '../../interchange/import';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { assumptionLines } from '../../presentation/assumptions';
-import { comparisonAssumptions, describeOtherHealth, formatUnknown } from '../../presentation/collected';
+import { comparisonAssumptions, describeOtherHealth } from '../../presentation/collected';
 import {
   describeCauses,
   describeConsequence,
@@ -42,31 +43,16 @@ import {
   type SideNames,
 } from '../../presentation/compare';
 import { designNames, designsVerdict } from '../../presentation/compare-designs';
-import { designsView, effectsOfDesigns, withErrorsOfDesigns } from '../../presentation/compare-table';
-import {
-  answer,
-  heading,
-  listItems,
-  markOfState,
-  section,
-  table,
-  variants,
-  type Part,
-  type Printout,
-} from '../../presentation/printout';
+import { settingsVerdict } from '../../presentation/compare-settings';
+import { designsView, effectsOfDesigns } from '../../presentation/compare-table';
+import { heading, listItems, section, table, variants, type Printout } from '../../presentation/printout';
 import { type OneSidedQuestion, oneSidedQuestions, withDesignNames } from '../../presentation/questions/compare';
-import { pageVerdictWithQuestions, questionLines } from '../../presentation/questions/verdict';
+import { questionLines } from '../../presentation/questions/verdict';
+import { verdictLines, otherDoubtLines, type StatedVerdict } from '../../presentation/stated-verdict';
 import type { Assumption } from '../../protocol/assumptions';
 import type { EffectLine, EffectsView } from '../../protocol/effect-lines';
-import { countOf, formatCount, formatSome } from '../../util/text';
-import {
-  printedOutcome,
-  formatJson,
-  UsageError,
-  type CommandOutcome,
-  type CompareCall,
-  type OnProgress,
-} from '../call';
+import { countOf, formatSome } from '../../util/text';
+import { printedOutcome, UsageError, type CommandOutcome, type CompareCall, type OnProgress } from '../call';
 import {
   designFilesIn,
   readAndImport,
@@ -77,9 +63,11 @@ import {
   refuseInputAsOutput,
   standardInput,
 } from '../io/read';
-import { namedJson, notRunOutcome, problemJson, runWithProgress, withOutputFile, questionJson } from './common';
+import { namedJson, problemJson, runWithProgress, withOutputFile, questionJson } from './common';
 import { effectsJson } from './review';
+import { scriptRefusal } from './script-refusal';
 import { compareWithList } from './update';
+import { answerJson, notRunOutcome } from './verdicts';
 
 /** A design with such an error can be compared: the value is missing on one side. */
 const missingAttribute = 'language/missing-attribute';
@@ -149,6 +137,9 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
   }
   const [a, b, ...others] = sides;
   if (!a || !b || others.length > 0) throw new UsageError('compare needs two designs: name two files or folders.');
+  // The script follows the first design, also if the other side is a design too.
+  const refusal = call.format === 'powershell' && designs[0] ? scriptRefusal(designs[0]) : undefined;
+  if (refusal) return refusal;
   const settings = compareSettings(a, b);
   const listAt = sides.findIndex(({ isInventory }) => isInventory);
   const [designed, changed] = designs;
@@ -173,6 +164,16 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
     const losses = regressions.flatMap((found) => [consequenceSentence(found, names), ...describeCauses(found)]);
     return { ...write(fixScript(a, b, comparison, call.files, losses)), isFileText: true };
   }
+  const verdictOnSettings = (consequences: readonly Consequence[]): StatedVerdict => {
+    const compared = {
+      designs: designs.map(({ cluster }) => cluster),
+      ...comparison,
+      health: real.health,
+      consequences,
+    };
+    const gap = incomplete.length > 0 && !listed ? describeWithoutMemory(incomplete) : undefined;
+    return settingsVerdict({ ...compared, gap }, sidesOf(namesOf(call.files, [a, b]), [a, b]));
+  };
   if (listed) {
     const { same, differences } = comparison;
     const nothingSimulated = {
@@ -184,7 +185,6 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
       without_memory: [],
     };
     const report = {
-      version: 1,
       safer: null,
       same,
       complete: listed.isComplete,
@@ -193,7 +193,7 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
     };
     const hosts = differenceSections(namesOf(call.files, [a, b]), [a, b], listed.ofHosts);
     const text = [...hosts, ...(hosts.length > 0 ? [heading('Virtual machines:')] : []), ...listed.text];
-    return write(call.format === 'text' ? text : formatJson(report));
+    return write(call.format === 'text' ? text : answerJson(verdictOnSettings([]), report));
   }
   const areDesigns = !a.snapshot && !b.snapshot;
   const findConsequences = (known?: SafetyComparison): readonly Consequence[] => {
@@ -209,7 +209,7 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
       ? { differsOnlyInPlacement: differsOnlyInPlacement(comparison) }
       : { kinds: ['node'] };
     const found = runWithProgress(compareSafety(first, second, options), 'Failures', onProgress);
-    return withErrorsOfDesigns(found, designs);
+    return withDoubtedTargets(found);
   };
   const findQuestions = (safety: SafetyComparison | undefined): readonly OneSidedQuestion[] =>
     safety && areDesigns ? runWithProgress(oneSidedQuestions(safety), 'Open questions', onProgress) : [];
@@ -223,21 +223,25 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
       const outcome =
         safety && effects
           ? designsText(safety, effects, names, questions)
-          : { lines: consequenceLines(consequences, sidesOf(names, [a, b]), incomplete), assumptions };
+          : {
+              lines: consequenceLines(verdictOnSettings(consequences), consequences, sidesOf(names, [a, b])),
+              assumptions,
+            };
       return compareText(names, [a, b], comparison, outcome);
     };
     // Without their extension, the names leave more space for the table.
     const shortFiles = call.files.map((file) => (areDesigns ? file.replace(/\.hacluster$/i, '') : file));
-    const inTerminal = (): Printout => [
-      ...(safety !== undefined || regressions.length > 0 ? [] : [settingsAnswer(comparison, real.health), '']),
-      ...textWith(namesOf(shortFiles, [a, b])),
-    ];
+    const inTerminal = (): Printout => textWith(namesOf(shortFiles, [a, b]));
     return write([variants(() => textWith(namesOf(call.files, [a, b])), inTerminal)]);
   }
   const safety = findSafety();
   const consequences = findConsequences(safety);
+  const questions = findQuestions(safety);
+  const verdict =
+    safety && effects
+      ? designsVerdict(safety, namesOf(call.files, [a, b]), effects, questions)
+      : verdictOnSettings(consequences);
   const report = {
-    version: 1,
     safer: safety?.safer ?? (regressions.length > 0 ? real.designSide : null),
     ...(safety?.targets && { targets: { a: safety.targets.a?.status ?? null, b: safety.targets.b?.status ?? null } }),
     same: comparison.same,
@@ -255,14 +259,14 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
     })),
     ...(effects && effectsJson(effects)),
     without_memory: incomplete,
-    open_questions: findQuestions(safety).map((view) => ({ ...questionJson(view), only_in: view.side })),
+    open_questions: questions.map((view) => ({ ...questionJson(view), only_in: view.side })),
     ...(real.health && {
       not_survived: regressions.map(regressionJson),
       problems: real.health.problems.map(problemJson),
       assumptions: assumptions.map(({ text }) => text),
     }),
   };
-  return write(formatJson(report));
+  return write(answerJson(verdict, report));
 }
 
 /** Maximum number of lines in a section, of failures, and of names in a line. */
@@ -337,20 +341,22 @@ function consequenceSentence(consequence: Consequence, names: SideNames): string
   return `${describeConsequence(consequence, names).join('; ')}.`;
 }
 
-/** A failure that only the design survives is the answer. A cause is given once. */
-function consequenceLines(
-  consequences: readonly Consequence[],
-  names: SideNames,
-  withoutMemory: readonly string[],
-): Printout {
-  if (withoutMemory.length > 0)
-    return [`Node failures are not simulated, because the memory of ${namesText(withoutMemory)} is missing.`];
-  const lines = consequences.flatMap((consequence, index) => {
-    const sentence = consequenceSentence(consequence, names);
-    const causes = describeCauses(consequence).map((cause) => `  ${cause}`);
-    return [index === 0 && consequence.outcome ? answer('red', sentence) : sentence, ...causes];
-  });
-  return [...new Set(lines)];
+function describeWithoutMemory(names: readonly string[]): string {
+  return `Node failures are not simulated, because the memory of ${namesText(names)} is missing.`;
+}
+
+/** The first failure that ends differently is the headline. A cause is given once. */
+function consequenceLines(verdict: StatedVerdict, consequences: readonly Consequence[], names: SideNames): Printout {
+  const [first, ...others] = consequences;
+  const causesOf = (consequence: Consequence): readonly string[] =>
+    describeCauses(consequence).map((cause) => `  ${cause}`);
+  if (!first) return [...verdictLines(verdict), ...otherDoubtLines(verdict)];
+  const headline = describeConsequence(first, names).join('; ');
+  const lines = [
+    ...causesOf(first),
+    ...others.flatMap((other) => [consequenceSentence(other, names), ...causesOf(other)]),
+  ];
+  return [...verdictLines({ ...verdict, headline, sentence: '' }), ...new Set(lines), ...otherDoubtLines(verdict)];
 }
 
 function effectsSection(title: string, lines: readonly EffectLine[], { a, b }: SideNames): Printout {
@@ -365,18 +371,18 @@ function designsText(
   names: SideNames,
   questions: readonly OneSidedQuestion[],
 ): OutcomeText {
-  const { state, title, detail } = pageVerdictWithQuestions(designsVerdict(safety, names, effects), questions);
+  const verdict = designsVerdict(safety, names, effects, questions);
   const { rows, assumptions } = designsView(safety, names);
   const cells = rows.map(({ label, a, b }) => [label, a.text, b.text]);
   const lines = [
-    answer(markOfState(state), `${title}.`),
-    detail,
+    ...verdictLines(verdict),
     ...questionLines(withDesignNames(questions, names)),
     '',
     table(cells, { head: ['', names.a, names.b] }),
     ...effectsSection('Worse', effects.worse, names),
     ...effectsSection('Better', effects.better, names),
     ...effectsSection('Notes', effects.notes, names),
+    ...otherDoubtLines(verdict),
   ];
   return { lines, assumptions };
 }
@@ -410,16 +416,6 @@ function differenceSections(
       sides,
     ),
   );
-}
-
-/** The answer for a real cluster, of which no verdict says whether it is safer. */
-function settingsAnswer({ differences }: Comparison, health: ComparedSide['health']): Part {
-  const count = differences.filter(({ verdict }) => verdict !== 'unknown').length;
-  if (count > 0) return answer('red', `${formatCount(count, 'setting differs', 'settings differ')}.`);
-  if (health?.problems.length) return answer('amber', 'No setting differs, but the cluster is not healthy.');
-  if (differences.length > 0) return answer('amber', 'No setting differs, but not all are compared.');
-  if (health?.unknown.length) return answer('amber', `No setting differs, but ${formatUnknown(health.unknown)}.`);
-  return answer('green', 'No setting differs.');
 }
 
 /** Formats a comparison: the failures first, then the settings by verdict, then differences of the current state. */

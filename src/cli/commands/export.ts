@@ -11,7 +11,9 @@ import { withWindowsLineEnds } from '../../util/text';
 import { printedOutcome, formatJson, type CommandOutcome, type ExportCall, type OnProgress } from '../call';
 import { checkSource, errorsBeforeRun, readSource, refuseInputAsOutput, type LoadedDesign } from '../io/read';
 import { version } from '../version';
-import { notRunOutcome, runWithProgress, withOutputFile } from './common';
+import { runWithProgress, withOutputFile } from './common';
+import { scriptRefusal } from './script-refusal';
+import { notRunOutcome } from './verdicts';
 
 /** Returns the errors that prevent an export. A missing value does not: it is left out. */
 function errorsBeforeExport(checked: LoadedDesign): readonly Diagnostic[] {
@@ -59,6 +61,8 @@ export async function exportCommand(
   const errors = isSimulated ? errorsBeforeRun(checked) : errorsBeforeExport(checked);
   if (errors.length > 0)
     return notRunOutcome(to === 'json' ? 'json' : 'text', documents[0]?.file ?? file, errors, 'Not exported');
+  const refusal = to === 'powershell' ? scriptRefusal(checked.design) : undefined;
+  if (refusal) return refusal;
   const { content, stderr = '' } = await contentOf(checked, call, onProgress);
   const isFileText = to === 'powershell' || to === 'csv';
   const text = to === 'runbook' && output !== undefined ? withWindowsLineEnds(content) : content;

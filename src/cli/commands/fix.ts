@@ -11,9 +11,10 @@ import { countOf, formatCount, formatList } from '../../util/text';
 import type { CommandOutcome, FixCall } from '../call';
 import { binaryErrors, gatherSources, readSource, refuseStandardInput } from '../io/read';
 import { diffOf, type EditedSource, editedSources, editOutcome } from './apply';
-import { notRunOutcome, unknownRuleError } from './common';
+import { unknownRuleError } from './common';
 import { describePart } from './diagnostics';
 import { applyChosenFix, placedTitles } from './fix-choice';
+import { notRunOutcome } from './verdicts';
 import { countWritingHints, isAboutWriting } from './writing-hints';
 
 /** Areas of findings that the parser reports; all others come from `rules`. */

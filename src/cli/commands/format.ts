@@ -17,7 +17,8 @@ import {
   type SourceFile,
 } from '../io/read';
 import { escapeControlsInLine } from '../output';
-import { notRunOutcome, withOutputFile } from './common';
+import { withOutputFile } from './common';
+import { notRunOutcome } from './verdicts';
 
 interface Formatted {
   readonly source: SourceFile;

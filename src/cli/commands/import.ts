@@ -10,16 +10,9 @@ import {
 } from '../../interchange/import';
 import { writeSize } from '../../language/schema/units';
 import { currentVerdict } from '../../presentation/collected';
-import {
-  answer,
-  details,
-  heading,
-  listItems,
-  markOfState,
-  unwrapped,
-  type Printout,
-} from '../../presentation/printout';
+import { details, heading, listItems, unwrapped, type Printout } from '../../presentation/printout';
 import { quotePath } from '../../presentation/shell-arguments';
+import { verdictLines } from '../../presentation/stated-verdict';
 import { formatCount } from '../../util/text';
 import { asPrintout, printedOutcome, formatJson, type CommandOutcome, type ImportCall, type OnProgress } from '../call';
 import { isJsonFile } from '../io/folders';
@@ -71,12 +64,11 @@ function verdictText(files: readonly InputFile[], call: ImportCall, onProgress: 
     { cluster: call.cluster, hosts: undefined },
   );
   const work = currentVerdict(collected, Date.now());
-  const { state, title, detail } = runWithProgress(work, 'Combinations of failures', onProgress);
+  const verdict = runWithProgress(work, 'Combinations of failures', onProgress);
   const [file = standardInput, ...others] = call.files;
-  const hasDetails = state !== 'online' && others.length === 0 && isJsonFile(file);
+  const hasDetails = verdict.mark !== 'green' && others.length === 0 && isJsonFile(file);
   return [
-    answer(markOfState(state), `${title}.`),
-    ...(detail ? [detail] : []),
+    ...verdictLines(verdict),
     ...(hasDetails ? [unwrapped(`For details: hacluster verify ${quotePath(file)}`)] : []),
     '',
   ];

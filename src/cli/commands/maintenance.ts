@@ -19,25 +19,24 @@ import { maintenanceScenario } from '../../interchange/export/maintenance';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { maintenanceSettingsOf } from '../../model/maintenance';
-import { describeImpossible, describeWarnings } from '../../presentation/maintenance/advice';
+import { describeWarnings } from '../../presentation/maintenance/advice';
 import { maintenanceAssumptions } from '../../presentation/maintenance/sentences';
 import { describePlanStarts } from '../../presentation/maintenance/starts';
-import { maintenanceText } from '../../presentation/maintenance/text';
-import { answerIn } from '../../presentation/printout';
+import { maintenanceText, maintenanceCommandVerdict } from '../../presentation/maintenance/text';
 import { questionViews } from '../../presentation/questions/view';
 import {
   calculateAndOfferRemedies,
   lastResortOfMaintenance,
   type OfferSearch,
-  withQuestionCount,
 } from '../../presentation/remedies/offers';
 import { citeLines } from '../../presentation/settings';
-import type { QuestionView } from '../../protocol/questions';
+import { markedHeadline, verdictLines } from '../../presentation/stated-verdict';
 import { runToEnd } from '../../util/slices';
-import { printedOutcome, formatJson, type CommandOutcome, type MaintenanceCall, type OnProgress } from '../call';
+import type { CommandOutcome, MaintenanceCall, OnProgress } from '../call';
 import { readSource, readToRun, refuseInputAsOutput } from '../io/read';
-import { hostNamed, notRunOutcome, questionJson, runWithProgress, withDesignErrors, withOutputFile } from './common';
+import { hostNamed, questionJson, runWithProgress, withOutputFile, assumptionsJson } from './common';
 import { checkRemedyOptions, CommandRemedies } from './remedies';
+import { answerJson, verdictOutcome, notRunOutcome } from './verdicts';
 
 function riskJson({ host, down, lost }: NonNullable<MaintenanceStep['risk']>): unknown {
   const vms = down.filter(({ machine }) => machine).length;
@@ -108,7 +107,6 @@ function report(plan: Maintenance): object {
   const ofKind = (...kinds: readonly string[]): readonly PlannedOutage[] =>
     interrupted.filter(({ service }) => kinds.includes(service.kind));
   return {
-    version: 1,
     steps: steps.map(stepReport),
     ...(plan.applications.length > 0 && {
       applications: plan.applications.map(({ name, ms }) => ({ name, ms: ms === Infinity ? null : ms })),
@@ -148,11 +146,10 @@ function searchRemedies(call: MaintenanceCall, design: Design): OfferSearch {
     const request = requestOf(call, cluster);
     const plan = yield* planMaintenance(cluster, request);
     const questions = yield* maintenanceQuestions(cluster, request, plan);
-    return withQuestionCount(answerIn(maintenanceText(cluster, plan, questionViews(cluster, questions))), questions);
+    return markedHeadline(maintenanceCommandVerdict(cluster, plan, questionViews(cluster, questions)));
   });
 }
 
-/** The exit status is 1 if the plan is not possible. */
 export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   checkRemedyOptions(call);
   const source = readSource(call.file, stdin);
@@ -175,24 +172,23 @@ export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onP
     onProgress,
   );
   if (call.apply !== undefined) return remedies.apply(call.apply, source);
-  const questions = (): readonly QuestionView[] =>
-    questionViews(cluster, runToEnd(maintenanceQuestions(cluster, request, plan)));
+  const isAnswer = call.format === 'json' || call.format === 'text';
+  const questions = isAnswer ? questionViews(cluster, runToEnd(maintenanceQuestions(cluster, request, plan))) : [];
+  const verdict = maintenanceCommandVerdict(cluster, plan, questions);
   const texts = {
     json: () =>
-      formatJson({
+      answerJson(verdict, {
         ...report(plan),
-        open_questions: questions().map(questionJson),
-        assumptions: maintenanceAssumptions(cluster, plan).map(({ text }) => text),
+        open_questions: questions.map(questionJson),
+        assumptions: assumptionsJson(cluster, maintenanceAssumptions(cluster, plan)),
         ...remedies.json(),
       }),
-    text: () => [
-      ...withDesignErrors(maintenanceText(cluster, plan, questions(), citeLines(design)), design),
-      ...remedies.text(),
-    ],
+    text: () => [...maintenanceText(cluster, plan, questions, citeLines(design)), ...remedies.text()],
     scenario: () => maintenanceScenario(cluster, plan),
     powershell: () => maintenanceChecklist(cluster, plan, describeWarnings(plan), describePlanStarts(plan)),
   };
-  const outcome = printedOutcome(texts[call.format](), plan.isPossible);
-  const stderr = plan.isPossible || call.output === undefined ? '' : `${describeImpossible(plan)}\n`;
+  const outcome = verdictOutcome(texts[call.format](), verdict);
+  const isVerdictShown = isAnswer && call.output === undefined;
+  const stderr = verdict.passes || isVerdictShown ? '' : verdictLines(verdict);
   return withOutputFile({ ...outcome, stderr, ...(call.format === 'powershell' && { isFileText: true }) }, call.output);
 }

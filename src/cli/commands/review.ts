@@ -1,18 +1,28 @@
 /** `hacluster compare --against`: says what has become worse in each design since a revision of git. */
 
 import { findEffects } from '../../analysis/changes/effects';
+import { judgeNothing, worstVerdict } from '../../analysis/verdict/verdict';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import { createDesignReader, type Design } from '../../model/design';
 import { hasCluster } from '../../model/includes';
 import { presentEffects } from '../../presentation/changes/effects';
-import { reviewMarkdown, reviewText, type DesignReview, type ReviewLine } from '../../presentation/changes/review';
-import { formatJson, printedOutcome, type CommandOutcome, type OnProgress, type ReviewCall } from '../call';
+import {
+  reviewMarkdown,
+  reviewText,
+  reviewedVerdict,
+  type DesignReview,
+  type ReviewLine,
+} from '../../presentation/changes/review';
+import type { StatedVerdict } from '../../presentation/stated-verdict';
+import { memoize } from '../../util/memoize';
+import { printedOutcome, type CommandOutcome, type OnProgress, type ReviewCall } from '../call';
 import type { DesignWithIncludes } from '../io/design-folders';
 import { readDesignVersions, type DesignVersions } from '../io/design-versions';
 import { branchOfMergeBase } from '../io/git';
 import { checkSource, readToRun, refuseInputAsOutput } from '../io/read';
 import { withSimulationFindings } from './check';
 import { runWithProgress, withOutputFile } from './common';
+import { answerJson } from './verdicts';
 
 type Result = Omit<DesignReview, 'file'>;
 
@@ -27,9 +37,7 @@ function isWhole(design: DesignWithIncludes | undefined): boolean {
   return design?.documents.some(hasCluster) === true;
 }
 
-function designOf({ documents }: DesignWithIncludes): Design {
-  return createDesignReader().read(documents);
-}
+const designOf = memoize(({ documents }: DesignWithIncludes): Design => createDesignReader().read(documents));
 
 function errorLine({ file = '', range, message }: Diagnostic): ReviewLine {
   return { text: `Error in ${file}:${range.start.line + 1}: ${message}` };
@@ -85,7 +93,8 @@ function mergeBaseHint(against: string): ReviewLine {
 
 function reviewDesign(versions: DesignVersions, against: string, onProgress: OnProgress): DesignReview {
   const { file, before, after, unversioned, revision } = versions;
-  const result = resultOf(versions, onProgress);
+  const cluster = after && isWhole(after) ? designOf(after).cluster : undefined;
+  const result = { ...resultOf(versions, onProgress), cluster };
   if (!before || !after) return { file, ...result };
   const notes = [
     ...(result.worse.length > 0 && revision.isAheadOfBranch() ? [mergeBaseHint(against)] : []),
@@ -108,6 +117,11 @@ function reviewJson(review: DesignReview): object {
   return { file: review.file, status: review.status, ...effectsJson(review) };
 }
 
+function worstReview(reviews: readonly DesignReview[], revision: string): StatedVerdict {
+  const nothing = { ...judgeNothing([]), headline: 'There is no design to compare', sentence: '' };
+  return worstVerdict(reviews.map((review) => reviewedVerdict(review, revision))) ?? nothing;
+}
+
 export function reviewCommand({ files, against, format, output }: ReviewCall, onProgress: OnProgress): CommandOutcome {
   const designs = readDesignVersions(files, against).filter(
     ({ before, after }) => after !== undefined || isWhole(before),
@@ -120,7 +134,7 @@ export function reviewCommand({ files, against, format, output }: ReviewCall, on
   const texts = {
     text: () => reviewText(reviews, formatRevision(against)),
     markdown: () => reviewMarkdown(reviews, formatRevision(against)),
-    json: () => formatJson({ version: 1, designs: reviews.map(reviewJson) }),
+    json: () => answerJson(worstReview(reviews, formatRevision(against)), { designs: reviews.map(reviewJson) }),
   };
   return withOutputFile(
     printedOutcome(

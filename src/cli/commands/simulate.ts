@@ -3,6 +3,7 @@
 import { partsOfRun } from '../../analysis/downtime/run';
 import { findRecovery, type Recovery } from '../../analysis/recovery/recovery';
 import { runResult } from '../../analysis/result/result';
+import { holdsExpectations } from '../../analysis/result/verdict';
 import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
 import { resultToJson, runToJson, type Locate } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
@@ -11,8 +12,8 @@ import { questionLines } from '../../presentation/questions/verdict';
 import { stepInstruction } from '../../presentation/recovery/recovery';
 import { situationAfter } from '../../presentation/recovery/situation';
 import { headingOfRemedies, runRemedies } from '../../presentation/remedies/run';
-import { describeResult } from '../../presentation/result/headline';
-import { runText } from '../../presentation/result/text';
+import { statedResult } from '../../presentation/result/headline';
+import { runText, simulationVerdict } from '../../presentation/result/text';
 import { citeLines } from '../../presentation/settings';
 import type { QuestionView } from '../../protocol/questions';
 import { quoteAction, quoteTitle } from '../../presentation/shell-arguments';
@@ -21,26 +22,12 @@ import type { Run } from '../../run/trace';
 import { simulate as run } from '../../simulation/simulate';
 import { runToEnd } from '../../util/slices';
 import { formatList } from '../../util/text';
-import {
-  printedOutcome,
-  formatJson,
-  UsageError,
-  type CommandOutcome,
-  type OnProgress,
-  type SimulateCall,
-} from '../call';
+import { printedOutcome, UsageError, type CommandOutcome, type OnProgress, type SimulateCall } from '../call';
 import { readSource, readToRun, refuseInputAsOutput } from '../io/read';
-import {
-  checkedInputOfActions,
-  inputOfName,
-  notRunOutcome,
-  questionJson,
-  refuseProblems,
-  withDesignErrors,
-  withOutputFile,
-} from './common';
+import { checkedInputOfActions, inputOfName, questionJson, refuseProblems, withOutputFile } from './common';
 import { exampleAction } from './example-action';
 import { checkRemedyOptions, CommandRemedies } from './remedies';
+import { answerOutcome, notRunAnswer, answerJson } from './verdicts';
 
 const usage = 'Use --scenario NAME or --at "0s fail node NAME"';
 
@@ -58,9 +45,8 @@ function inputOf({ scenario, at, file }: SimulateCall, cluster: Cluster): RunInp
 }
 
 function refused(call: SimulateCall, name: string, input: RunInput, errors: readonly Diagnostic[]): CommandOutcome {
-  if (call.format === 'json')
-    return printedOutcome(formatJson({ version: 1, scenario: input.scenario, events: [], errors }), false);
-  return notRunOutcome('text', name, errors);
+  const json = (): object => ({ scenario: input.scenario, events: [], errors });
+  return answerOutcome(call.format === 'json' ? 'json' : 'text', { ...notRunAnswer(name, errors), json });
 }
 
 export async function simulateCommand(
@@ -83,9 +69,9 @@ export async function simulateCommand(
   if (errors.length > 0) return refused(call, documents[0]?.file ?? file, input, errors);
   refuseProblems(cluster, input, file);
   const result = run(cluster, { ...input, seed: seed ?? input.seed, until_ms: until });
-  const isSuccess = result.verdicts.every(({ passed }) => passed);
-  const { mark, affected } = runResult(cluster, result);
-  const isRed = mark === 'red' || !isSuccess;
+  const isSuccess = holdsExpectations(cluster, result);
+  const { staysDown, affected, failedExpectations } = runResult(cluster, result);
+  const isRed = staysDown || failedExpectations > 0;
   const headingOfBest = headingOfRemedies({ cluster, run: result });
   const search = headingOfBest || affected.length > 0 ? runRemedies(design, result) : undefined;
   const remedies = new CommandRemedies(call, { design, isRed, search, headingOfBest }, onProgress);
@@ -93,7 +79,7 @@ export async function simulateCommand(
   const questions = runToEnd(scenarioQuestionViews(cluster, result));
   if (format === 'html') {
     const { runHtml } = await import('./simulate-report');
-    const stderr = withDesignErrors(questionLines(questions), design);
+    const stderr = questionLines(questions);
     return withOutputFile(
       { ...printedOutcome(await runHtml(design, result, call.remedies === true), isSuccess), stderr },
       output,
@@ -101,11 +87,11 @@ export async function simulateCommand(
   }
   const text =
     format === 'json'
-      ? formatJson({ ...runJson(cluster, result, questions, locatorOf(documents)), ...remedies.json() })
-      : [
-          ...runText(cluster, result, file, withDesignErrors(questionLines(questions), design), citeLines(design)),
-          ...remedies.text(),
-        ];
+      ? answerJson(simulationVerdict(cluster, result, questions), {
+          ...runJson(cluster, result, questions, locatorOf(documents)),
+          ...remedies.json(),
+        })
+      : [...runText(cluster, result, file, questions, citeLines(design)), ...remedies.text()];
   return withOutputFile(printedOutcome(text, isSuccess), output);
 }
 
@@ -129,7 +115,7 @@ function runJson(cluster: Cluster, run: Run, questions: readonly QuestionView[],
   return {
     ...runToJson(cluster, run, locate),
     result: {
-      ...resultToJson(result, describeResult(cluster, run, recovery).headline),
+      ...resultToJson(result, statedResult(cluster, run, recovery)),
       parts: partsOfRun(cluster, run).map(({ why, ms }) => ({ why, ms })),
     },
     data_loss: [...new Set(result.dataLoss.map(({ subject }) => subject.name))],

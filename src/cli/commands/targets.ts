@@ -4,31 +4,28 @@ import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { OpenQuestion } from '../../analysis/questions/question';
 import { targetQuestions } from '../../analysis/questions/targets';
 import { targetsTrial } from '../../analysis/remedies/trials/targets';
-import type { FigureName } from '../../analysis/targets/misses';
+import { hasTargets, type FigureName } from '../../analysis/targets/misses';
 import { checkTargets, type TargetResult, type TargetsVerdict } from '../../analysis/targets/targets';
+import { targetsWithDoubts } from '../../analysis/targets/verdict';
 import { targetOf, optionOfLoss } from '../../analysis/targets/wording';
+import { judgeUnreadable } from '../../analysis/verdict/verdict';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
 import { tierHoldersOf } from '../../model/tiers';
-import { describeErrors } from '../../presentation/assumptions';
 import { questionViews } from '../../presentation/questions/view';
 import { offerRemedies } from '../../presentation/remedies/offers';
 import { targetsHeadline } from '../../presentation/remedies/pages';
 import { citeLines } from '../../presentation/settings';
+import { verdictLines } from '../../presentation/stated-verdict';
 import { targetsView } from '../../presentation/targets/table';
 import { targetsText } from '../../presentation/targets/text';
-import { assumptionsOfTargets, describeRequirements, statusWith } from '../../presentation/targets/verdict';
-import {
-  type CommandOutcome,
-  formatJson,
-  type OnProgress,
-  printedOutcome,
-  type TargetsCall,
-  UsageError,
-} from '../call';
-import { readSource, readToRun } from '../io/read';
-import { designErrors, namedJson, notRunOutcome, runWithProgress, questionJson } from './common';
+import { assumptionsOfTargets, describeRequirements } from '../../presentation/targets/verdict';
+import { type CommandOutcome, type OnProgress, type TargetsCall, UsageError } from '../call';
+import { readSource, readToRun, type SourceFile } from '../io/read';
+import { namedJson, runWithProgress, questionJson, assumptionsJson } from './common';
 import { checkRemedyOptions, CommandRemedies } from './remedies';
+import { onlyFileOf, notRunAnswer, designsOutcome, type JudgedAnswer } from './verdicts';
 
 /** JSON writes an endless time as null. */
 function figureJson(result: TargetResult, figure: FigureName): unknown {
@@ -42,27 +39,22 @@ function figureJson(result: TargetResult, figure: FigureName): unknown {
   };
 }
 
-function targetsJson(
-  cluster: Cluster,
-  found: TargetsVerdict,
-  errors: readonly string[],
-  questions: readonly OpenQuestion[],
-): object {
+function targetsJson(cluster: Cluster, simulated: TargetsVerdict, questions: readonly OpenQuestion[]): object {
+  const found = targetsWithDoubts(cluster, simulated);
   return {
-    version: 1,
-    status: statusWith(found.status, errors),
+    status: found.status,
     results: found.results.map((result) => ({
       ...namedJson(result.holder),
       tier: result.tier.name,
       scope: result.scope,
-      status: statusWith(result.status, errors),
+      status: result.status,
       downtime: figureJson(result, 'downtime'),
       data_loss: figureJson(result, 'dataLoss'),
     })),
     open_questions: questionViews(cluster, questions).map(questionJson),
     requires: describeRequirements(cluster, found),
     not_counted: found.notCounted,
-    assumptions: [...errors, ...assumptionsOfTargets(cluster, found).map(({ text }) => text)],
+    assumptions: assumptionsJson(cluster, assumptionsOfTargets(cluster, found)),
   };
 }
 
@@ -74,30 +66,46 @@ function howToAssignTier({ tiers }: Cluster): string {
   return `Write ${assignment} in a group, virtual_machine or application. For all roles of a file, write there: defaults { group { ${assignment} } }`;
 }
 
-export function targetsCommand(call: TargetsCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
-  const { file, format } = call;
-  checkRemedyOptions(call);
-  const source = readSource(file, stdin);
-  const { design, errors: blocking } = readToRun(source);
-  const { cluster, documents } = design;
-  if (blocking.length > 0) return notRunOutcome(format, documents[0]?.file ?? file, blocking);
-  if (tierHoldersOf(cluster).size === 0)
-    throw new UsageError(`nothing in ${file} has a tier. ${howToAssignTier(cluster)}`);
-  if (cluster.nodes.all.length === 0)
-    throw new UsageError(`${file} has no nodes, so nothing can run. Add a node block.`);
+function checkDesignTargets(
+  call: TargetsCall & { readonly file: string },
+  source: SourceFile,
+  design: Design,
+  onProgress: OnProgress,
+): JudgedAnswer {
+  const { cluster } = design;
   const simulator = new FailureSimulator(cluster);
   const found = runWithProgress(checkTargets(simulator), 'Targets', onProgress);
   const isRed = !targetsTrial.passes(found);
   const search = isRed ? offerRemedies({ design, answer: found }, targetsTrial, targetsHeadline) : undefined;
   // The text of this command has its remedies in a pipe too.
-  const options = format === 'text' ? { ...call, remedies: true } : call;
+  const options = call.format === 'text' ? { ...call, remedies: true } : call;
   const remedies = new CommandRemedies(options, { design, isRed, search }, onProgress);
-  if (call.apply !== undefined) return remedies.apply(call.apply, source);
-  const errors = describeErrors(designErrors(design));
-  const questions = runWithProgress(targetQuestions(simulator, found, errors), 'Open questions', onProgress);
-  const output =
-    format === 'json'
-      ? formatJson({ ...targetsJson(cluster, found, errors, questions), ...remedies.json() })
-      : [...targetsText(targetsView(cluster, found, errors, questions), citeLines(design)), ...remedies.text()];
-  return printedOutcome(output, statusWith(found.status, errors) === 'met');
+  const questions = runWithProgress(targetQuestions(simulator, found), 'Open questions', onProgress);
+  const view = targetsView(cluster, found, questions);
+  return {
+    verdict: view.verdict,
+    text: () => [...targetsText(view, citeLines(design)), ...remedies.text()],
+    json: () => ({ ...targetsJson(cluster, found, questions), ...remedies.json() }),
+    apply: (title) => remedies.apply(title, source),
+  };
+}
+
+export function targetsCommand(call: TargetsCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
+  const onlyFile = onlyFileOf(call.files);
+  const answerOf = (file: string): JudgedAnswer | undefined => {
+    checkRemedyOptions({ ...call, file });
+    const source = readSource(file, stdin);
+    const { design, errors } = readToRun(source);
+    if (errors.length > 0) return notRunAnswer(source.name, errors);
+    if (hasTargets(design.cluster)) return checkDesignTargets({ ...call, file }, source, design, onProgress);
+    const hasTiers = tierHoldersOf(design.cluster).size > 0;
+    const problem = hasTiers
+      ? `${file} has no nodes, so nothing can run. Add a node block.`
+      : `nothing in ${file} has a tier. ${howToAssignTier(design.cluster)}`;
+    if (onlyFile !== undefined) throw new UsageError(problem);
+    if (!hasTiers) return undefined;
+    const verdict = { ...judgeUnreadable([problem]), headline: 'Not simulated', sentence: problem };
+    return { verdict, text: () => verdictLines(verdict), json: () => ({}) };
+  };
+  return designsOutcome(call, stdin, answerOf);
 }

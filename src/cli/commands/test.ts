@@ -1,8 +1,10 @@
 /** `hacluster test`: runs the scenarios of designs and checks their expectations. */
 
 import { runResult } from '../../analysis/result/result';
+import { judgeScenarios, type TriedScenario } from '../../analysis/result/verdict';
 import { runScenario } from '../../analysis/scenarios';
-import { ignoredValues } from '../../checks/ignored-values';
+import { designDoubts, ignoredValues } from '../../analysis/verdict/doubts';
+import { worstVerdict, judgeNothing, type Verdict, type Mark } from '../../analysis/verdict/verdict';
 import { locatorOf, type Location } from '../../interchange/diagnostics';
 import {
   testReport,
@@ -10,13 +12,10 @@ import {
   type FileResult,
   type RefusedScenarioResult,
   type TestReport,
-  type TestTimes,
 } from '../../interchange/junit';
 import { resultToJson, scenarioResult, type ScenarioResult } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
-import { describeErrors } from '../../presentation/assumptions';
 import {
-  answer,
   markedResult,
   section,
   unwrapped,
@@ -29,30 +28,42 @@ import { describeScenarioQuestion, scenarioQuestionViews } from '../../presentat
 import { assumedOfDesign, assumedOfRestarts } from '../../presentation/result/assumptions';
 import { caveatsOfRun } from '../../presentation/result/caveats';
 import { cautionTexts, describeRefusal } from '../../presentation/result/cautions';
-import { describeResult } from '../../presentation/result/headline';
+import { describeResult, statedResult } from '../../presentation/result/headline';
 import { describeUntestedScenario } from '../../presentation/result/untested';
-import { formatIgnoredValues } from '../../presentation/tolerance/design-verdict';
+import {
+  verdictLines,
+  otherDoubtLines,
+  type VerdictWords,
+  type StatedVerdict,
+} from '../../presentation/stated-verdict';
+import type { QuestionView } from '../../protocol/questions';
 import { passedWhileBooting } from '../../run/outcome';
 import type { Run } from '../../run/trace';
+import { present, sumBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { countOf, paragraph } from '../../util/text';
-import { printedOutcome, formatJson, usageErrorOutcome, type CommandOutcome, type TestCall } from '../call';
+import { usageErrorOutcome, type CommandOutcome, type TestCall } from '../call';
 import { readDesigns } from '../io/design-folders';
 import { readToRun, type SourceFile } from '../io/read';
-import { designErrors, questionJson } from './common';
+import { questionJson } from './common';
 import { diagnosticLines } from './diagnostics';
+import { notRunAnswer, answerJson, verdictOutcome } from './verdicts';
 
-/** Adds to the result of a scenario what its verdict does not show. With `strict`, one that is not tested or expects nothing fails. */
-function withNotes(cluster: Cluster, run: Run, result: ScenarioResult, strict: boolean): ScenarioResult {
+/** Adds to the result of a scenario what its verdict does not show. With `strict`, one that expects nothing is not tested. */
+function withNotes(
+  cluster: Cluster,
+  { run, questions }: RunScenario,
+  result: ScenarioResult,
+  strict: boolean,
+): ScenarioResult {
   const expectsNothing = strict && run.verdicts.length === 0;
   const untested = expectsNothing
     ? "It has no 'expect' line, so it cannot fail."
     : describeUntestedScenario(cluster, run);
-  const questions = runToEnd(scenarioQuestionViews(cluster, run));
   const notes = [
     ...questions.map(describeScenarioQuestion),
     ...runResult(cluster, run).refused.map(describeRefusal),
-    ...cautionTexts(cluster, run, ['failed_move', 'exceeded_rto', 'ignored_value']),
+    ...cautionTexts(cluster, run, ['failed_move', 'exceeded_rto']),
     ...(untested === undefined ? cautionTexts(cluster, run, ['lucky_vote']) : []),
     ...(result.passed ? assumedOfDesign(cluster, run) : []),
     ...assumedOfRestarts(run),
@@ -70,41 +81,64 @@ function withNotes(cluster: Cluster, run: Run, result: ScenarioResult, strict: b
   };
 }
 
-/** Runs the scenarios of a file and records the real time of each in `times`. */
-function resultOf(source: SourceFile, times: Map<ScenarioResult, number>, strict: boolean): FileResult {
-  const { design, errors } = readToRun(source);
-  if (errors.length > 0) return { file: source.name, scenarios: [], errors };
-  const { cluster, documents } = design;
-  const locate = locatorOf(documents);
-  const scenarios: ScenarioResult[] = [];
-  const refused: RefusedScenarioResult[] = [];
-  for (const scenario of cluster.scenarios.all) {
-    const start = performance.now();
-    const scenarioRun = runScenario(cluster, scenario);
-    if ('run' in scenarioRun) {
-      const { run } = scenarioRun;
-      const json = resultToJson(runResult(cluster, run), describeResult(cluster, run).headline);
-      const result = withNotes(cluster, run, scenarioResult(run, json, locate), strict);
-      times.set(result, performance.now() - start);
-      scenarios.push(result);
-    } else refused.push({ name: scenario.name, message: scenarioRun.refused, ...locate(scenarioRun.place) });
-  }
-  const notes = scenarios.length > 0 ? describeErrors(designErrors(design)) : [];
-  const ignored = scenarios.length > 0 ? ignoredValues(cluster).map(({ text }) => text) : [];
-  return {
-    file: source.name,
-    scenarios,
-    ...(ignored.length > 0 && { ignored_values: ignored }),
-    ...(refused.length > 0 && { refused }),
-    ...(notes.length > 0 && { notes }),
-  };
+interface RunScenario extends TriedScenario {
+  readonly run: Run;
+  readonly questions: readonly QuestionView[];
 }
 
-const printers: Readonly<Record<TestCall['format'], (report: TestReport, times: TestTimes) => string | Printout>> = {
-  text: testText,
-  json: formatJson,
-  junit: toJunit,
-};
+interface ShownScenario {
+  readonly mark: Mark;
+  /** The result of its run, without the doubts about the design. */
+  readonly ofRun: StatedVerdict;
+}
+
+interface TestedFile {
+  readonly result: FileResult;
+  readonly verdict: Verdict;
+  readonly shown: ReadonlyMap<ScenarioResult, ShownScenario>;
+}
+
+/** Runs the scenarios of a file and records the real time of each in `times`. */
+function testFile(source: SourceFile, times: Map<ScenarioResult, number>, strict: boolean): TestedFile {
+  const file = source.name;
+  const shown = new Map<ScenarioResult, ShownScenario>();
+  const { design, errors } = readToRun(source);
+  if (errors.length > 0)
+    return { result: { file, scenarios: [], errors }, verdict: notRunAnswer(file, errors).verdict, shown };
+  const { cluster, documents } = design;
+  const locate = locatorOf(documents);
+  const tried: TriedScenario[] = [];
+  const refused: RefusedScenarioResult[] = [];
+  for (const scenario of cluster.scenarios.all) {
+    const { name } = scenario;
+    const start = performance.now();
+    const attempt = runScenario(cluster, scenario);
+    if ('refused' in attempt) {
+      tried.push({ name, run: undefined });
+      refused.push({ name, message: attempt.refused, ...locate(attempt.place) });
+      continue;
+    }
+    const { run } = attempt;
+    const ran = { name, run, questions: runToEnd(scenarioQuestionViews(cluster, run)) };
+    const json = resultToJson(runResult(cluster, run), statedResult(cluster, run));
+    const result = withNotes(cluster, ran, scenarioResult(run, json, locate), strict);
+    times.set(result, performance.now() - start);
+    shown.set(result, { mark: judgeScenarios(cluster, [ran]).mark, ofRun: describeResult(cluster, run) });
+    tried.push(ran);
+  }
+  // Other files can have the scenarios.
+  const verdict = judgeScenarios(cluster, tried, strict && tried.length > 0);
+  const doubts = designDoubts(cluster);
+  const ignored = ignoredValues(cluster).map(({ text }) => text);
+  const result = {
+    file,
+    scenarios: [...shown.keys()],
+    ...(ignored.length > 0 && { ignored_values: ignored }),
+    ...(refused.length > 0 && { refused }),
+    ...(doubts.length > 0 && { notes: doubts.map(({ text }) => text) }),
+  };
+  return { result, verdict, shown };
+}
 
 /** Returns one line that names all scenarios that could not be run. */
 function reportRefused(refused: readonly RefusedScenarioResult[]): string {
@@ -114,15 +148,22 @@ function reportRefused(refused: readonly RefusedScenarioResult[]): string {
 
 /** If a scenario cannot be run, the others still are, and the exit status is that of an invalid call. */
 export function testCommand({ files, format, strict = false }: TestCall, stdin: Uint8Array): CommandOutcome {
-  const sources = readDesigns(files, stdin);
   const times = new Map<ScenarioResult, number>();
-  const report = testReport(sources.map((source) => resultOf(source, times, strict)));
-  const isSuccess = report.failed === 0 && report.files.every(({ errors }) => errors === undefined);
-  const warning = isSuccess ? nothingTested(report) : undefined;
-  const outcome = printedOutcome(printers[format](report, times), isSuccess && !(strict && warning !== undefined));
+  const tested = readDesigns(files, stdin).map((source) => testFile(source, times, strict));
+  const report = testReport(tested.map(({ result }) => result));
+  const verdicts = tested.map(({ verdict }) => verdict).filter(({ mark, passes }) => mark !== 'none' || !passes);
+  const isEmpty = report.passed + report.failed === 0;
+  const worst = worstVerdict([...verdicts, ...(isEmpty ? [judgeNothing([], strict)] : [])]) ?? judgeNothing([]);
+  const verdict = { ...worst, ...describeTests(report) };
+  const texts = {
+    text: () => testText(tested, verdict),
+    json: () => answerJson(verdict, report),
+    junit: () => toJunit(report, times, new Map(tested.map((file) => [file.result, file.verdict]))),
+  };
+  const outcome = verdictOutcome(texts[format](), verdict);
   const refused = report.files.flatMap((file) => file.refused ?? []);
   if (refused.length > 0) return { ...usageErrorOutcome(reportRefused(refused)), stdout: outcome.stdout };
-  return { ...outcome, stderr: warning ?? '' };
+  return verdict.passes ? { ...outcome, stderr: nothingTested(report) ?? '' } : outcome;
 }
 
 /** Returns the warning for a run that passes without checking anything; undefined for other runs. */
@@ -139,68 +180,71 @@ function locatedLine({ file, range }: Location, text: string): Part {
 }
 
 /** A scenario can pass although something stays down, so a result that says more follows it. */
-function scenarioLines(scenario: ScenarioResult, ignoresValues: boolean): Printout {
-  const { name, passed, expectations, result, not_tested, notes = [], open_questions = [] } = scenario;
-  const markIfPassed = ignoresValues || open_questions.length > 0 ? 'amber' : 'green';
-  const verdict = passed ? markedResult(markIfPassed, `passed: ${name}`) : markedResult('red', `FAILED: ${name}`);
+function scenarioLines(scenario: ScenarioResult, { mark, ofRun }: ShownScenario): Printout {
+  const { name, passed, expectations, not_tested, notes = [] } = scenario;
+  const word = passed ? 'passed' : 'FAILED';
+  const saysMore = ofRun.result === 'broken' || (passed && ofRun.result === 'reservation');
   return [
-    ...(not_tested === undefined ? [verdict] : [markedResult('amber', `NOT TESTED: ${name}`), `  ${not_tested}`]),
+    markedResult(mark, `${not_tested === undefined ? word : 'NOT TESTED'}: ${name}`),
+    ...present(not_tested).map((why) => `  ${why}`),
     ...expectations
       .filter((expectation) => !expectation.passed)
       .map((failed) => locatedLine(failed, `expected ${failed.text}: ${failed.detail}`)),
-    ...(result.mark === 'red' || (passed && result.mark === 'amber') ? [`  result: ${result.headline}.`] : []),
+    ...(saysMore ? [`  result: ${ofRun.headline}.`] : []),
     ...notes.map((note) => `  ${note}`),
   ];
 }
 
-function refusedLines(refused: RefusedScenarioResult): Printout {
-  return [markedResult('red', `NOT RUN: ${refused.name}`), locatedLine(refused, refused.message)];
-}
-
-function fileLines({ file, scenarios, errors = [], refused = [], notes = [], ignored_values }: FileResult): Printout {
+/** Only one of several files is in the summary, so each says its own gravest doubt. */
+function fileLines({ result, verdict, shown }: TestedFile, isOneOfSeveral: boolean): Printout {
+  const { file, errors = [], refused = [], notes: [doubt] = [] } = result;
   if (errors.length > 0)
-    return [...diagnosticLines({ file, diagnostics: errors }), markedResult('red', `${file}: not simulated.`)];
+    return [...diagnosticLines({ file, diagnostics: errors }), markedResult(verdict.mark, `${file}: not simulated.`)];
   return [
-    ...scenarios.flatMap((scenario) => scenarioLines(scenario, ignored_values !== undefined)),
-    ...refused.flatMap(refusedLines),
-    ...notes.map((note) => `${file}: ${note}`),
+    ...[...shown].flatMap(([scenario, look]) => scenarioLines(scenario, look)),
+    ...refused.flatMap((scenario) => [
+      markedResult(verdict.mark, `NOT RUN: ${scenario.name}`),
+      locatedLine(scenario, scenario.message),
+    ]),
+    ...(isOneOfSeveral && doubt !== undefined ? [`${file}: ${doubt}`] : []),
   ];
 }
 
 /** In a terminal, the scenarios of several files are listed under their names. */
-function resultLines(files: readonly FileResult[]): Part {
-  const plain = (): Printout => files.flatMap(fileLines);
+function resultLines(files: readonly TestedFile[]): Part {
+  const areSeveral = files.length > 1;
+  const plain = (): Printout => files.flatMap((file) => fileLines(file, areSeveral));
   return variants(plain, () =>
-    files.length > 1 ? files.flatMap((result) => section(result.file, fileLines(result))) : plain(),
+    areSeveral ? files.flatMap((file) => section(file.result.file, fileLines(file, true))) : plain(),
   );
 }
 
-/** Formats a test report: a line for each scenario, its failed expectations below it, and the totals. */
-function testText({ files, passed, failed }: TestReport): Printout {
-  const refused = files.reduce((sum, file) => sum + (file.refused?.length ?? 0), 0);
-  const proven = files
-    .flatMap(({ scenarios }) => scenarios)
-    .filter((scenario) => scenario.passed && scenario.not_tested === undefined);
-  const untested = passed - proven.length;
-  const others = `${untested > 0 ? `, ${untested} not tested` : ''}${refused > 0 ? `, ${refused} not run` : ''}`;
-  const sum = `${countOf(proven.length, 'scenario')} passed, ${failed} failed${others}.`;
-  const down = proven.filter(({ result }) => result.mark === 'red');
-  const questioned = proven.filter(({ open_questions = [] }) => open_questions.length > 0);
-  const ignored = files.flatMap(({ ignored_values = [] }) => ignored_values);
-  const remark = [
-    ...(ignored.length > 0 ? [`${formatIgnoredValues(ignored)}.`] : []),
-    ...(down.length > 0 ? [`Something stays down in ${countOf(down.length, 'passed scenario')}.`] : []),
-    ...(questioned.length > 0 ? [`Questions are open in ${countOf(questioned.length, 'passed scenario')}.`] : []),
+function describeTests({ files }: TestReport): VerdictWords {
+  const scenarios = files.flatMap((file) => file.scenarios);
+  const tested = scenarios.filter(({ not_tested }) => not_tested === undefined);
+  const passed = tested.filter((scenario) => scenario.passed);
+  const others = [
+    { count: scenarios.length - tested.length, what: 'not tested' },
+    { count: sumBy(files, ({ refused }) => refused?.length), what: 'not run' },
   ];
+  const counts = [
+    `${countOf(passed.length, 'scenario')} passed`,
+    `${tested.length - passed.length} failed`,
+    ...others.flatMap(({ count, what }) => (count > 0 ? `${count} ${what}` : [])),
+  ];
+  const down = passed.filter(({ result }) => result.mark === 'red').length;
   const broken = files.filter(({ errors }) => errors !== undefined).length;
-  const isComplete =
-    untested + questioned.length + ignored.length === 0 && proven.some(({ expectations }) => expectations.length > 0);
-  const markOfSuccess = isComplete ? 'green' : 'amber';
-  const mark = failed + refused + broken > 0 ? 'red' : markOfSuccess;
-  const notSimulated = broken > 0 && `${countOf(broken, 'file')} not simulated.`;
-  const summary = variants(
-    () => [...remark, answer(mark, sum)],
-    () => [answer(mark, paragraph(sum, notSimulated)), ...remark],
-  );
-  return [withSummary([summary], [resultLines(files)])];
+  return {
+    headline: counts.join(', '),
+    sentence: paragraph(
+      broken > 0 && `${countOf(broken, 'file')} not simulated.`,
+      down > 0 && `Something stays down in ${countOf(down, 'passed scenario')}.`,
+    ),
+    saidDoubts: ['not_tested'],
+  };
+}
+
+/** Formats a test report: a line for each scenario, its failed expectations below it, and the totals. */
+function testText(files: readonly TestedFile[], verdict: StatedVerdict): Printout {
+  return [withSummary(verdictLines(verdict), [resultLines(files), ...otherDoubtLines(verdict)])];
 }

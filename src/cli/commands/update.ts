@@ -31,7 +31,8 @@ import {
   readToRun,
   refuseStandardInput,
 } from '../io/read';
-import { notRunOutcome, runWithProgress } from './common';
+import { runWithProgress } from './common';
+import { notRunOutcome } from './verdicts';
 
 type ListOptions = Pick<ImportCall, 'cluster' | 'exclude' | 'tierColumn' | 'applicationColumn' | 'diskCommas'> & {
   readonly earlier?: readonly InputFile[] | undefined;
@@ -111,7 +112,7 @@ export function compareWithList(
     comparison: { same: preview.same, differences: [...ofHosts, ...differences.map(settingOf)], state: [] },
     ofHosts,
     isComplete: preview.isComplete,
-    text: [...updateLines(preview), ...offer],
+    text: [...updateLines(design.cluster, preview), ...offer],
   };
 }
 
@@ -188,7 +189,7 @@ export function updateCommand(
   if (call.format === 'json') return { ...printedOutcome(formatJson(report), true), writes };
   const others = changes.filter((one) => isMarkedByAll(one) && !isSelected(one)).length;
   const lines = [
-    ...updateLines(preview, isSelected),
+    ...updateLines(design.cluster, preview, isSelected),
     '',
     ...(afterwards ? [afterwards] : []),
     nextStep(call, selected.length, others),

@@ -98,7 +98,7 @@ export interface SourceFile extends DecodedText {
 export const standardInput = '-';
 
 /** Name of standard input in reports. */
-const standardInputName = '<stdin>';
+export const standardInputName = '<stdin>';
 
 /** Names of files that can be imported, as opposed to designs. */
 const importable = /\.(?:json|xml|clixml|csv|tsv|xlsx|xlsm|zip)$/i;
@@ -424,7 +424,12 @@ export function errorsBeforeRun({ design, findings }: FoundDesign): readonly Dia
     ...(first && isPart ? [missingCluster(first, 'This file is only a part of a design')] : []),
     ...findings.filter(({ code }) => blocksSimulation(code)),
   ];
-  return diagnosticsOf(documents, errors).flatMap(({ file, diagnostics }) =>
+  return diagnosticsWithFiles(design, errors);
+}
+
+/** Converts findings to diagnostics, each with the name of its file. */
+export function diagnosticsWithFiles({ documents }: Design, findings: readonly Finding[]): readonly Diagnostic[] {
+  return diagnosticsOf(documents, findings).flatMap(({ file, diagnostics }) =>
     diagnostics.map((diagnostic) => ({ file, ...diagnostic })),
   );
 }

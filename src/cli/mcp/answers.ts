@@ -82,7 +82,7 @@ export function simulateAnswer({ stdout, status }: CommandOutput, search: string
   const isLine = (section: string): boolean => !section.includes('\n');
   return [
     result,
-    ...(status === exitStatuses.success ? [] : ['An expectation failed.']),
+    ...(status === exitStatuses.success ? [] : ['An expectation failed, or is not tested.']),
     ...sections.filter(isLine),
     [...shown, ...lines.slice(-1), ...(hidden > 0 ? [note] : [])].join('\n'),
     ...sections.filter((section) => !isLine(section)),

@@ -5,10 +5,10 @@
 
 import picocolors from 'picocolors';
 import stringWidth from 'string-width';
+import type { Mark } from '../../analysis/verdict/verdict';
 import type { Severity } from '../../language/declaration';
 import {
   withoutExtraEmptyLines,
-  type AnswerMark,
   type Part,
   type Printout,
   type SourceLine,
@@ -23,7 +23,7 @@ import { cutToWidth, fitColumns, wrapWords } from './wrap';
 type Style = 'bold' | 'dim' | 'red' | 'yellow' | 'green' | 'cyan';
 
 /** The fonts of the classic Windows console have no check mark and no cross, but they have these. */
-const marks: Readonly<Record<AnswerMark, { readonly symbol: string; readonly styles: readonly Style[] }>> = {
+const marks: Readonly<Record<Mark, { readonly symbol: string; readonly styles: readonly Style[] }>> = {
   green: { symbol: '√ ', styles: ['green'] },
   amber: { symbol: '! ', styles: ['yellow'] },
   red: { symbol: '× ', styles: ['red'] },
@@ -149,7 +149,7 @@ class Layout {
     return wrapWords(text, this.#width - start.length).map((line, index) => (index === 0 ? start : indent) + line);
   }
 
-  #marked(mark: AnswerMark, text: string, styles: readonly Style[]): readonly string[] {
+  #marked(mark: Mark, text: string, styles: readonly Style[]): readonly string[] {
     const escaped = escapeControls(text);
     const indent = ' '.repeat(escaped.length - escaped.trimStart().length);
     const lines = this.#isTerminal ? this.#hanging(indent + marks[mark].symbol, escaped.trimStart()) : [escaped];

@@ -169,7 +169,8 @@ function completedValues(completion: Completion, names: RealNames, merged: Merge
   for (const [name, schema] of Object.entries(blockSchema(draft.keyword)?.attributes ?? {})) {
     if (!designed || !isTaken(completion, merged, name)) continue;
     const isImplied = designed.implied.has(name) && name !== 'state' && name !== 'tolerates';
-    const value = isImplied ? undefined : designedValue(names, schema, designed.values[name]);
+    const isDerived = isImplied || followsFromReplicas(designed, name);
+    const value = isDerived ? undefined : designedValue(names, schema, designed.values[name]);
     values[name] = value;
     if (isAssumed(designed, name)) assumed.add(name);
     else assumed.delete(name);

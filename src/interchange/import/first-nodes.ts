@@ -16,6 +16,7 @@ import type { Cluster } from '../../model/cluster';
 import { readDesign, type Design } from '../../model/design';
 import { isPool } from '../../model/pools';
 import { quorumSetup } from '../../model/quorum';
+import { isWorkgroup } from '../../model/workgroup';
 import { distinct, sumBy } from '../../util/arrays';
 import { writeDesign, type Draft } from './draft';
 import { withInfrastructure } from './infrastructure';
@@ -46,8 +47,10 @@ const addInfrastructure: Addition = (design, { built }) => {
     })),
     ...storages.all.map(({ kind, name, values }) => ({ keyword: kind, label: name, values: { kind: values.kind } })),
   ];
-  const stated: readonly Draft[] = quorum
-    ? [{ keyword: 'quorum', values: { witness: quorumSetup(cluster).witness } }]
+  // The share that an import proposes needs a domain.
+  const chosen = isWorkgroup(cluster) && !quorum ? withWitness(cluster) : cluster;
+  const stated: readonly Draft[] = chosen.quorum
+    ? [{ keyword: 'quorum', values: { witness: quorumSetup(chosen).witness } }]
     : [];
   const report = new ImportReport();
   const [completed, ...blocks] = withInfrastructure(

@@ -132,6 +132,8 @@ export interface Constraints {
     readonly reason: string;
     readonly margin?: number;
     readonly isOftenSwapped?: true;
+    /** Windows refuses a larger value, so the element cannot run. */
+    readonly isRefused?: true;
   };
 }
 

@@ -7,6 +7,7 @@ import { isLoadKnown } from '../../analysis/capacity/uncounted';
 import { describePreempted } from '../../analysis/fixes/capacity';
 import { attributePrices } from '../../analysis/fixes/prices';
 import type { QuestionedSizing } from '../../analysis/questions/capacity';
+import { markOfRow } from '../../analysis/verdict/verdict';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, mbPerGb } from '../../model/memory';
 import { isStated } from '../../model/stated';
@@ -16,8 +17,8 @@ import type { RemedyView } from '../../protocol/remedies';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatNumber, paragraph } from '../../util/text';
 import { assumed } from '../assumptions';
-import { pageVerdictWithQuestions } from '../questions/verdict';
 import { questionViews } from '../questions/view';
+import { verdictView } from '../stated-verdict';
 import { describeUncountedMemory } from '../verdict';
 import { nodeSizeView, designRow, extensionRows, isSameAnswer } from './alternatives';
 import { describeStorageUnits, nodeAssumptions } from './assumptions';
@@ -76,13 +77,13 @@ function defaultRowOf(cluster: Cluster, sizing: ExplainedSizing): CapacityHosts[
   return rows.find(({ needed }) => isSameAnswer(needed, smallestPurchase(sizing)))?.origin;
 }
 
-function priorityView(priority: HigherPriority): RemedyView {
+function priorityView(cluster: Cluster, priority: HigherPriority): RemedyView {
   const preempted = describePreempted(priority);
   return {
     title: priorityTitle(priority.roles),
     state: 'checked',
     then: 'Today’s nodes have enough memory.',
-    mark: 'green',
+    mark: markOfRow(cluster, 'holds'),
     remark: paragraph('That costs nothing.', attributePrices.priority.price),
     sideEffects: preempted === undefined ? undefined : { headline: preempted, text: preempted },
     passes: true,
@@ -97,6 +98,7 @@ export function hostsNeededView(
   priority = sizing.priority,
 ): CapacityHosts {
   const { questions = [], options } = sizing;
+  const views = questionViews(cluster, questions);
   const [option] = options;
   const needed = smallestPurchase(sizing);
   const { settings } = cluster;
@@ -107,10 +109,10 @@ export function hostsNeededView(
   return {
     part: 'hosts',
     values,
-    verdict: pageVerdictWithQuestions(verdictWithPriority(cluster, sizing), questions),
-    priority: priority && priorityView(priority),
+    verdict: verdictView(verdictWithPriority(cluster, sizing, views)),
+    priority: priority && priorityView(cluster, priority),
     isPriorityFirst: isPriorityFirst(sizing),
-    questions: questionViews(cluster, questions),
+    questions: views,
     form,
     hasOneLimit:
       sizingRequest(cluster).node.processors === undefined || perCoreOf(sizingRequest(cluster)) === form.perCore,

@@ -18,7 +18,7 @@ import { describeAlternative, formatRange } from './node-changes';
 import { describeDecisive, drawbacksOf, remarksOf, savingsOf } from './remarks';
 import { poolSteps } from './resources';
 import { reasonLines } from './sentences';
-import { sizingVerdict } from './verdict';
+import { describeSizing } from './verdict';
 
 /** The nodes that a design needs, and new ones that would do. */
 export interface ReportedSizing extends ExplainedSizing {
@@ -32,14 +32,14 @@ export function needsParts(cluster: Cluster, sizing: ExplainedSizing): Partial<R
   const answer = smallestPurchase(sizing);
   const { growth, totals } = answer;
   const needs = needsTable(option);
-  const { title, detail } = sizingVerdict(cluster, sizing);
+  const { headline, sentence } = describeSizing(cluster, sizing);
   const buysNodes = option !== undefined && buysNodeHardware(option);
   const needsVerdict = !needs || (!buysNodes && (limit !== undefined || missedTargets.length > 0));
   const addsMemory = option?.kind === 'more_memory';
   const priority = savingsOf(sizing).find(({ kind }) => kind === 'priority');
   return {
     lead: needsVerdict
-      ? `${title}. ${detail}`
+      ? `${headline}. ${sentence}`
       : paragraph(describeLeftOutStorage(cluster), describeUnsizedPools(answer)),
     tables: needs ? [printedNeeds(needs, growth > 0 ? `Needs for ${growth}% growth` : undefined)] : [],
     note: paragraph(
@@ -74,7 +74,7 @@ function describeBasis(answer: HostsNeeded): readonly string[] {
 /** Returns the section *What is needed*; nothing if the design has no services. */
 export function sizingSections(cluster: Cluster, sizing: ExplainedSizing | undefined): readonly ReportSection[] {
   if (!sizing || servicesOf(cluster).length === 0) return [];
-  const { title, detail } = sizingVerdict(cluster, sizing);
+  const { headline, sentence } = describeSizing(cluster, sizing);
   const answer = smallestPurchase(sizing);
   const tables = poolSteps(answer).map((pool) => ({
     head: [pool.title, 'Space', 'Basis'],
@@ -88,5 +88,5 @@ export function sizingSections(cluster: Cluster, sizing: ExplainedSizing | undef
     ...describeUncountedMemory(cluster),
     ...nodeAssumptions(cluster, answer).map(({ text }) => text),
   ];
-  return [{ title: 'What is needed', lead: `${title}. ${detail}`, tables, list }];
+  return [{ title: 'What is needed', lead: `${headline}. ${sentence}`, tables, list }];
 }

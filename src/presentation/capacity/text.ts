@@ -4,28 +4,19 @@ import type { Remarks } from '../../analysis/capacity/decisive';
 import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
 import { type Sizing, smallestPurchase } from '../../analysis/capacity/sizing';
 import { tooSmallDisks } from '../../analysis/capacity/storage';
+import { isLoadKnown } from '../../analysis/capacity/uncounted';
+import { judgeMoreMachines } from '../../analysis/capacity/verdict';
 import { servicesOf } from '../../analysis/failures/services';
 import type { OpenQuestion } from '../../analysis/questions/question';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, formatMemory } from '../../model/memory';
 import { formatCount, formatNumber, paragraph } from '../../util/text';
 import { assumed, assumptionLines } from '../assumptions';
-import {
-  answer,
-  deferred,
-  markOfState,
-  table,
-  variants,
-  type AnswerMark,
-  type Part,
-  type Printout,
-  details,
-  section,
-  unwrapped,
-} from '../printout';
-import { questionLines, pageVerdictWithQuestions } from '../questions/verdict';
+import { deferred, table, variants, details, section, unwrapped, answer, type Printout } from '../printout';
+import { questionLines } from '../questions/verdict';
 import { questionViews } from '../questions/view';
 import { quoteTitle } from '../shell-arguments';
+import { verdictLines, otherDoubtLines, type VerdictWords } from '../stated-verdict';
 import { describeUncountedMemory } from '../verdict';
 import { alternativesText, describeAlternatives, type Alternative, isSameAnswer } from './alternatives';
 import { describeStorageUnits, nodeAssumptions } from './assumptions';
@@ -47,6 +38,20 @@ import { sizingVerdict, describeNeed } from './verdict';
 /** The topic that is printed first. */
 export type CapacityTopic = 'hosts' | 'more' | 'replaced';
 
+function describeMore(nodes: string, cluster: Cluster, found: Capacity, request: CapacityRequest): VerdictWords {
+  const { more, survives, limit } = found;
+  const size = formatMachineSize(request);
+  const unknown = describeUnknownLoad(cluster);
+  if (unknown) return { headline: `${nodes}, further virtual machines are not counted: ${unknown}`, sentence: '' };
+  if (!survives && limit) return { headline: `${nodes}, no more virtual machines fit`, sentence: describeLimit(limit) };
+  const whyNotMore = describeWhyNotMore(found, request);
+  if (more === 0) return { headline: `${nodes}, no more virtual machines of ${size} fit`, sentence: whyNotMore };
+  return {
+    headline: `${nodes}, ${formatCount(more, 'more virtual machine')} of ${size} ${more === 1 ? 'fits' : 'fit'}, ${formatNotCounting(cluster)}`,
+    sentence: paragraph(describePlacement(found), `Why not ${formatNumber(tooManyOf(found))}? ${whyNotMore}`),
+  };
+}
+
 /** Says how many more virtual machines fit on some nodes. If that was asked for, it is the answer, with its reason. */
 function moreLines(
   nodes: string,
@@ -55,26 +60,9 @@ function moreLines(
   request: CapacityRequest,
   isAsked: boolean,
 ): Printout {
-  const { more, survives, limit } = found;
-  const size = formatMachineSize(request);
-  const say = (mark: AnswerMark, text: string): Part =>
-    isAsked ? answer(mark, `${nodes}, ${text}`) : `${nodes}, ${text}`;
-  const unknown = describeUnknownLoad(cluster);
-  if (unknown) return [say('amber', `further virtual machines are not counted: ${unknown}.`)];
-  if (!survives && limit) return [say('red', 'no more virtual machines fit.'), describeLimit(limit)];
-  if (more === 0)
-    return [
-      say('none', `no more virtual machines of ${size} fit.`),
-      ...(isAsked ? [describeWhyNotMore(found, request)] : []),
-    ];
-  const fitting = paragraph(
-    `${formatCount(more, 'more virtual machine')} of ${size} ${more === 1 ? 'fits' : 'fit'}, ${formatNotCounting(cluster)}.`,
-    describePlacement(found),
-  );
-  return [
-    say('none', fitting),
-    ...(isAsked ? [`Why not ${formatNumber(tooManyOf(found))}? ${describeWhyNotMore(found, request)}`] : []),
-  ];
+  const words = describeMore(nodes, cluster, found, request);
+  if (isAsked) return verdictLines({ ...judgeMoreMachines(cluster, found), ...words });
+  return [paragraph(`${words.headline}.`, isLoadKnown(cluster) && found.more > 0 && describePlacement(found))];
 }
 
 /** Each of these is computed when its text is due, and only once. */
@@ -103,15 +91,16 @@ function needsText({ options }: Sizing): Printout {
   return ['', table(rows, { head, numbers }), ...(alternative ? ['', alternative] : [])];
 }
 
-const verdictBlock: Block = (cluster, { sizing, questions }) => {
-  const { state, title, detail } = pageVerdictWithQuestions(sizingVerdict(cluster, sizing()), questions());
-  return [
-    answer(markOfState(state), `${title}.`),
-    detail,
-    ...needsText(sizing()),
-    ...questionLines(questionViews(cluster, questions())),
-  ];
-};
+/** Only the first answer says the doubts. */
+function sizingBlock(isFirst: boolean): Block {
+  return (cluster, { sizing, questions }) => {
+    const views = questionViews(cluster, questions());
+    const verdict = sizingVerdict(cluster, sizing(), views);
+    const below = [...needsText(sizing()), ...questionLines(views)];
+    if (isFirst) return [...verdictLines(verdict), ...below, ...otherDoubtLines(verdict)];
+    return [answer(verdict.mark, `${verdict.headline}.`), verdict.sentence, ...below];
+  };
+}
 
 const remarksBlock: Block = (_, { sizing, remarks }) => [
   ...remarksOf({ ...sizing(), remarks: remarks() }),
@@ -151,7 +140,7 @@ const replacedBlock: Block = (cluster, { sizing, more }) => {
 };
 
 const headlineBlocks: Readonly<Record<CapacityTopic, Block>> = {
-  hosts: verdictBlock,
+  hosts: sizingBlock(true),
   more: moreBlock(true),
   replaced: replacedBlock,
 };
@@ -173,7 +162,7 @@ function furtherText(cluster: Cluster, answers: CapacityAnswers, first: Capacity
   const sizes = hasServices && answers.alternatives ? later(alternativesBlock) : [];
   const more = answers.more && first !== 'more' && !sizing.limit ? later(moreBlock(false)) : [];
   return [
-    ...(first === 'hosts' ? [] : afterEmptyLine(verdictBlock(cluster, answers))),
+    ...(first === 'hosts' ? [] : afterEmptyLine(sizingBlock(false)(cluster, answers))),
     ...later(remarksBlock),
     ...(!option || option.kind === 'equal_nodes' ? sizes : details('new nodes', sizes)),
     ...details('the space in the pool', hasServices ? poolsText(sizing) : []),
@@ -200,19 +189,13 @@ export function describeOtherAnswer(cluster: Cluster, sizing: Sizing, written: C
   );
 }
 
-/** Formats the answers. A terminal gets the `errors` of the design with the headline, because the user may stop there. */
-export function capacityText(
-  cluster: Cluster,
-  answers: CapacityAnswers,
-  first: CapacityTopic,
-  errors: Printout = [],
-): Printout {
+export function capacityText(cluster: Cluster, answers: CapacityAnswers, first: CapacityTopic): Printout {
   const rest = deferred(() => furtherText(cluster, answers, first));
   return [
     ...headlineBlocks[first](cluster, answers),
     variants(
-      () => [rest, ...errors],
-      () => [...errors, rest, deferred(() => howToApply(answers.sizing()))],
+      () => [rest],
+      () => [rest, deferred(() => howToApply(answers.sizing()))],
     ),
   ];
 }

@@ -2,10 +2,8 @@
 import { unsizedPools } from '../../analysis/capacity/drives';
 import { nodesByLocation, nodeSizeOf, type NodeSize } from '../../analysis/capacity/equal-nodes';
 import { limitingDevices, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
-import { hasTodaysHardware } from '../../analysis/capacity/node-counts';
 import { buysNodeHardware, buysStorage, type PurchaseOption } from '../../analysis/capacity/options';
 import { comesBeforePurchase } from '../../analysis/capacity/priority';
-import { keepsAll } from '../../analysis/capacity/purchase';
 import {
   explainSizing,
   sizeCluster,
@@ -18,11 +16,13 @@ import {
 import { tooSmallDisks } from '../../analysis/capacity/storage';
 import { isTested, spreadKinds } from '../../analysis/capacity/tolerance';
 import { isLoadKnown, isStorageSized, storageGaps, uncountedIn } from '../../analysis/capacity/uncounted';
+import { isEnoughToday, hasNothingToSize, judgeSizing } from '../../analysis/capacity/verdict';
 import { possibleFaults } from '../../analysis/failures/faults';
-import { servicesOf } from '../../analysis/failures/services';
 import type { Progress } from '../../analysis/progress';
 import { capacityQuestions } from '../../analysis/questions/capacity';
 import { withoutMemory } from '../../analysis/changes/node-outcomes';
+import type { AskedQuestion } from '../../analysis/verdict/evidence';
+import { judgeNothing } from '../../analysis/verdict/verdict';
 import type { Cluster } from '../../model/cluster';
 import { formatMemory } from '../../model/memory';
 import type { PageVerdictView } from '../../protocol/interchange';
@@ -30,7 +30,8 @@ import type { QuestionView } from '../../protocol/questions';
 import { distinct, present, sumBy } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { questionViews } from '../questions/view';
-import { describeIgnoredValues, describeApplicationLosses } from '../tolerance/design-verdict';
+import { verdictView, type VerdictWords, type StatedVerdict } from '../stated-verdict';
+import { describeApplicationLosses } from '../tolerance/design-verdict';
 import { describeLeftOutStorage } from './assumptions';
 import { describeUnsizedPools, formatDriveCounts, formatReplacedDrives } from './drives';
 import { formatMissed, formatStillMissed } from './missed-targets';
@@ -157,10 +158,6 @@ function hasOnly({ nodes }: Cluster, size: NodeSize): boolean {
   return nodes.all.every(({ values }) => formatNodeSize({ ...values, memory: values.memory ?? 0 }) === said);
 }
 
-function isEnoughToday({ limit, shortages }: Sizing): boolean {
-  return !limit && shortages.length === 0;
-}
-
 /** `plan`: the nodes of the design are new ones that an import is about to write. */
 type OwnVerb = 'have' | 'plan';
 
@@ -240,54 +237,36 @@ function describeOutcome(cluster: Cluster, sizing: Sizing, verb: OwnVerb): strin
   return count === undefined ? 'Choose another size.' : withThem;
 }
 
-/** Checks whether the design has less than the answer needs. A design without nodes lacks nothing. */
-function isShort(cluster: Cluster, sizing: Sizing): boolean {
-  const [option] = sizing.options;
-  if (option && option.kind !== 'equal_nodes' && (option.kind !== 'nothing' || formatAdditions(option) !== ''))
-    return true;
-  const answer = smallestPurchase(sizing);
-  const { count = Infinity, built, totals, addedDrives } = answer;
-  const have = cluster.nodes.all.length;
-  const mustReplace = option !== undefined && have > 0 && !sizing.today && hasTodaysHardware(cluster, sizing.needed);
-  return (
-    mustReplace ||
-    count > (have || built.nodes.all.length) ||
-    tooSmallDisks(built, totals).length + addedDrives.length > 0
-  );
-}
-
-/**
- * Returns what is needed as the title, and how the design compares as the detail. It is `pending` if only the margins need
- * more nodes or storage, a target stays missed, a load or the drives of a pool are unknown, or a failure is not tested.
- */
-export function sizingVerdict(cluster: Cluster, sizing: Sizing, verb: OwnVerb = 'have'): PageVerdictView {
-  if (servicesOf(cluster).length === 0 && isEnoughToday(sizing))
-    return { state: 'pending', title: 'Nothing to size yet', detail: 'The design has no roles yet.' };
+/** Returns what is needed as the headline, and how the design compares as the sentence. */
+export function describeSizing(cluster: Cluster, sizing: Sizing, verb: OwnVerb = 'have'): VerdictWords {
+  if (hasNothingToSize(cluster, sizing))
+    return { headline: 'Nothing to size yet', sentence: 'The design has no roles yet.' };
   const { missedTargets } = sizing;
   const answer = smallestPurchase(sizing);
   const [ofApplications] = describeApplicationLosses({ ...sizing, faults: possibleFaults(cluster, answer.kinds) });
-  const ignored = describeIgnoredValues(cluster);
   const missed = formatMissed(missedTargets.filter(({ metBy }) => metBy === 'hardware'));
   const stillMissed = formatStillMissed(missedTargets);
-  const reservations = paragraph(
-    ofApplications && `But ${ofApplications}.`,
-    describeUnsizedPools(answer),
-    describeLeftOutStorage(cluster),
-    ignored && `${ignored}.`,
-  );
-  const isKnown = isLoadKnown(cluster) && isTested(cluster, answer);
-  const isComplete = isKnown && !reservations && !stillMissed && keepsAll(answer) && !isShort(cluster, sizing);
-  const state = isComplete ? 'online' : 'pending';
   return {
-    state: isEnoughToday(sizing) && !missed ? state : 'failed',
-    title: describeNeed(cluster, sizing),
-    detail: paragraph(
+    headline: describeNeed(cluster, sizing),
+    sentence: paragraph(
       !(missed && isEnoughToday(sizing)) && describeOutcome(cluster, sizing, verb),
       missed && `${answer.growth > 0 ? 'Already today' : 'Today'}, ${missed}.`,
       stillMissed && !saysEnough(sizing) && `Apart from this, ${stillMissed}.`,
-      reservations,
+      ofApplications && `But ${ofApplications}.`,
+      describeUnsizedPools(answer),
+      describeLeftOutStorage(cluster),
     ),
+    saidDoubts: ['not_tested'],
   };
+}
+
+export function sizingVerdict(
+  cluster: Cluster,
+  sizing: Sizing,
+  questions: readonly AskedQuestion[] = [],
+  verb?: OwnVerb,
+): StatedVerdict {
+  return { ...judgeSizing(cluster, sizing, questions), ...describeSizing(cluster, sizing, verb) };
 }
 
 /** Checks whether the first answer is a priority, which makes the whole purchase unnecessary. */
@@ -296,13 +275,17 @@ export function isPriorityFirst({ priority, options: [option] }: Sizing): boolea
   return comesBeforePurchase(priority) && buysNodeHardware(option) && !buysStorage(option);
 }
 
-/** For a page that offers the priority. If that comes first, the purchase moves to the detail. */
-export function verdictWithPriority(cluster: Cluster, sizing: Sizing): PageVerdictView {
-  const verdict = sizingVerdict(cluster, sizing);
+/** For a page that offers the priority. If that comes first, the purchase moves to the sentence. */
+export function verdictWithPriority(
+  cluster: Cluster,
+  sizing: Sizing,
+  questions: readonly AskedQuestion[],
+): StatedVerdict {
+  const verdict = sizingVerdict(cluster, sizing, questions);
   if (!isPriorityFirst(sizing)) return verdict;
-  const purchase = verdict.title.replace(/^./, (letter) => letter.toLowerCase());
-  const detail = paragraph(`Without it, ${purchase}.`, verdict.detail);
-  return { ...verdict, title: 'A higher priority would make your nodes enough', detail };
+  const purchase = describeNeed(cluster, sizing).replace(/^./, (letter) => letter.toLowerCase());
+  const sentence = paragraph(`Without it, ${purchase}.`, verdict.sentence);
+  return { ...verdict, headline: 'A higher priority would make your nodes enough', sentence };
 }
 
 function shortTitle(cluster: Cluster, sizing: Sizing): string {
@@ -332,21 +315,21 @@ function shortTitle(cluster: Cluster, sizing: Sizing): string {
   return `${nodes} ${count === 1 ? 'is' : 'are'} enough${grown}`;
 }
 
-export interface CapacitySummary extends PageVerdictView {
-  readonly questions?: readonly QuestionView[];
-}
+export type CapacitySummary = StatedVerdict & { readonly questions?: readonly QuestionView[] };
 
-/** Returns the verdict on the capacity of a design with a title of a few words, for the side bar. */
+/** Returns the verdict on the capacity of a design with a headline of a few words, for the side bar. */
 export function* capacitySummary(cluster: Cluster): Generator<Progress, CapacitySummary, undefined> {
-  if (cluster.nodes.all.length === 0) return { state: 'pending', title: 'No nodes yet', detail: 'Add a node.' };
+  if (cluster.nodes.all.length === 0)
+    return { ...judgeNothing([cluster]), headline: 'No nodes yet', sentence: 'Add a node.' };
   const sizing = yield* sizeCluster(cluster);
-  const verdict = sizingVerdict(cluster, sizing);
-  if (servicesOf(cluster).length === 0 && isEnoughToday(sizing)) return verdict;
+  if (hasNothingToSize(cluster, sizing)) return sizingVerdict(cluster, sizing);
+  const questions = questionViews(cluster, yield* capacityQuestions(cluster, smallestPurchase(sizing)));
+  const verdict = sizingVerdict(cluster, sizing, questions);
   return {
     ...verdict,
-    title: shortTitle(cluster, sizing),
-    questions: questionViews(cluster, yield* capacityQuestions(cluster, smallestPurchase(sizing))),
-    detail: paragraph(`${verdict.title}.`, verdict.detail, describeCorrections(smallestPurchase(sizing))),
+    headline: shortTitle(cluster, sizing),
+    questions,
+    sentence: paragraph(`${verdict.headline}.`, verdict.sentence, describeCorrections(smallestPurchase(sizing))),
   };
 }
 
@@ -377,17 +360,17 @@ export function* reviewVerdict(
   if (nodes === 'kept') {
     const sizing = yield* sizeCluster(cluster, sizingRequest(cluster, choices));
     const reasons = present(describeCorrections(smallestPurchase(sizing)));
-    return { verdict: sizingVerdict(cluster, sizing), reasons };
+    return { verdict: verdictView(sizingVerdict(cluster, sizing)), reasons };
   }
   // The nodes are not chosen yet, so the headline says how many are needed.
   const sizing = { ...(yield* explainSizing(cluster, choices)), options: [] };
-  const verdict = sizingVerdict(cluster, sizing, 'plan');
+  const verdict = sizingVerdict(cluster, sizing, [], 'plan');
   const reasons = remarksOf(sizing);
-  if (sizing.needed.count !== undefined) return { verdict, reasons };
+  if (sizing.needed.count !== undefined) return { verdict: verdictView(verdict), reasons };
   const why = describeTooFew(sizing.needed);
   const standIn = `Until you choose other nodes, the design gets ${cluster.nodes.all.length} of these.`;
   return {
-    verdict: nodes === 'proposed' ? { ...verdict, detail: standIn } : verdict,
+    verdict: verdictView(nodes === 'proposed' ? { ...verdict, sentence: standIn } : verdict),
     reasons: reasons.length === 0 && why ? [why] : reasons,
   };
 }

@@ -1,6 +1,8 @@
 /** Sets of alternatives in words. */
 import type { AlternativeSet, CommonDisk, NewSet, StoppedSet } from '../../analysis/changes/alternatives';
+import { formatAny } from '../../analysis/failures/wording';
 import { formatHolders } from '../../analysis/targets/wording';
+import type { Cluster } from '../../model/cluster';
 import type { EffectLine } from '../../protocol/effect-lines';
 import { capitalised } from '../../util/text';
 import { describeIf, effectLine, formatAnyFailure } from './line';
@@ -17,13 +19,13 @@ function describeStop({ fault, stopped }: StoppedSet): string {
 }
 
 /** `isWorse`: whether the set is stopped in the new design. */
-export function stoppedSetLine(stop: StoppedSet, isWorse: boolean): EffectLine {
+export function stoppedSetLine(cluster: Cluster, stop: StoppedSet, isWorse: boolean): EffectLine {
   const { set, kind, actions } = stop;
   if (!isWorse)
-    return effectLine(`if ${formatAnyFailure(kind)} fails, ${formatUser(set)} now has an alternative left.`);
+    return effectLine(`if ${formatAnyFailure(cluster, kind)} fails, ${formatUser(set)} now has an alternative left.`);
   return effectLine(
     `${describeStop(stop)}, and ${formatUser(set)} has no alternative left.`,
-    `Before, it had one after the loss of ${formatAnyFailure(kind)}.`,
+    `Before, it had one after the loss of ${formatAnyFailure(cluster, kind)}.`,
     actions,
   );
 }
@@ -39,6 +41,6 @@ export function newSetLine({ set, stop }: NewSet): EffectLine {
 export function commonDiskLine({ set, disk }: CommonDisk): EffectLine {
   return effectLine(
     `${formatUser(set)} has no alternative left without the disk ${disk.name}.`,
-    `Before, it had one after the loss of ${formatAnyFailure('disk')}.`,
+    `Before, it had one after the loss of ${formatAny(['disk'])}.`,
   );
 }

@@ -108,7 +108,7 @@ function resiliencyLine({ volumes, failures, otherFailures }: DrawbackOf<'resili
 export function drawbackLine(cluster: Cluster, drawback: Drawback, isWorse: boolean): EffectLine {
   switch (drawback.type) {
     case 'recovery':
-      return recoveryLine(drawback.alike, isWorse);
+      return recoveryLine(cluster, drawback.alike, isWorse);
     case 'required_failure':
       return requiredLine(drawback.outcome, isWorse);
     case 'target':
@@ -125,7 +125,7 @@ export function drawbackLine(cluster: Cluster, drawback: Drawback, isWorse: bool
     case 'single_point':
       return singlePointLine(drawback, isWorse);
     case 'stopped_set':
-      return stoppedSetLine(drawback, isWorse);
+      return stoppedSetLine(cluster, drawback, isWorse);
     case 'night_outage':
     case 'night_interruption':
     case 'night_rto':

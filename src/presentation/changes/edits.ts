@@ -9,7 +9,7 @@ import { formatNumber } from '../../util/text';
 
 export const withoutEdits: EditEffects = {
   summary: null,
-  verdict: { state: 'online', title: 'There are no new edits to compare', detail: '' },
+  verdict: { state: 'information', title: 'There are no new edits to compare', detail: '' },
   effects: null,
 };
 
@@ -56,7 +56,7 @@ function summaryOf({ worse, better, notes, isComplete }: EffectsView, known: rea
 function verdictOf({ worse, isComplete }: EffectsView): PageVerdictView {
   if (worse.length > 0) return { state: 'pending', title: 'Your edits make something worse', detail: '' };
   if (!isComplete) return { state: 'pending', title: 'Not everything could be compared', detail: '' };
-  return { state: 'online', title: 'Your edits make nothing worse', detail: '' };
+  return { state: 'information', title: 'Your edits make nothing worse', detail: '' };
 }
 
 /** `known` is what was already worse before the last edit. That edit is not blamed for it. */

@@ -1,7 +1,8 @@
 /** Builds the line of one effect. */
-import type { FailureKind } from '../../analysis/changes/worst-recoveries';
+import { type FailureKind, leavesOutNetwork } from '../../analysis/changes/same-failures';
 import type { Fault } from '../../analysis/failures/faults';
 import { formatAny, formatFailed } from '../../analysis/failures/wording';
+import type { Cluster } from '../../model/cluster';
 import type { EffectLine } from '../../protocol/effect-lines';
 import type { TimedAction } from '../../run/input';
 import { capitalised, paragraph } from '../../util/text';
@@ -13,9 +14,10 @@ export function effectLine(clause: string, detail = '', actions: readonly TimedA
   return { text: paragraph(headline, detail), headline, clause, detail, actions: actions.map(formatAction) };
 }
 
-/** Returns `any one node` or `the witness`. */
-export function formatAnyFailure(kind: FailureKind): string {
+/** Returns `any one node` or `the witness`. It only names what is tried in `cluster`. */
+export function formatAnyFailure(cluster: Cluster, kind: FailureKind): string {
   if (kind === 'at_rest') return 'nothing';
+  if (kind === 'network' && leavesOutNetwork(cluster)) return `${formatAny([kind])} without adapters`;
   return kind === 'witness' ? 'the witness' : formatAny([kind]);
 }
 

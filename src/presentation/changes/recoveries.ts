@@ -1,15 +1,11 @@
 /** Says how services get back after a failure, and how they did before a change. */
 import type { AlikeRecoveries } from '../../analysis/changes/recoveries';
+import type { FailureKind } from '../../analysis/changes/same-failures';
 import type { RecoveryCase } from '../../analysis/grid/recovery-table';
-import {
-  type Aspect,
-  type FailureKind,
-  isCopyUseless,
-  isMethodKnown,
-  measures,
-} from '../../analysis/changes/worst-recoveries';
+import { type Aspect, isCopyUseless, isMethodKnown, measures } from '../../analysis/changes/worst-recoveries';
 import type { Figure, RecoveryOption } from '../../analysis/recovery/option';
 import { describeMissing, formatHolders } from '../../analysis/targets/wording';
+import type { Cluster } from '../../model/cluster';
 import { formatAtLeast, formatRoundedUp } from '../../model/duration';
 import type { EffectLine } from '../../protocol/effect-lines';
 import { distinct } from '../../util/arrays';
@@ -71,13 +67,13 @@ function worstCase(cases: readonly RecoveryCase[], aspect: Aspect): RecoveryCase
   return cases.reduce((worst, next) => (measure(next.option) > measure(worst.option) ? next : worst));
 }
 
-function describeAnyFailure(kind: FailureKind): string {
+function describeAnyFailure(cluster: Cluster, kind: FailureKind): string {
   if (kind === 'at_rest') return 'without a failure';
-  return `if ${formatAnyFailure(kind)} fails`;
+  return `if ${formatAnyFailure(cluster, kind)} fails`;
 }
 
-/** `isWorse`: whether the worse recoveries are those of the new design. */
-export function recoveryLine(alike: AlikeRecoveries, isWorse: boolean): EffectLine {
+/** `isWorse`: whether the worse recoveries are those of the new design, which is `cluster`. */
+export function recoveryLine(cluster: Cluster, alike: AlikeRecoveries, isWorse: boolean): EffectLine {
   const [{ kind, aspect }] = alike;
   const services = alike.map(({ service, counterpart }) => (isWorse ? service : counterpart));
   const cases = alike.map(({ own, other }) => (isWorse ? own : other));
@@ -103,7 +99,7 @@ export function recoveryLine(alike: AlikeRecoveries, isWorse: boolean): EffectLi
     const stays = isExample && tense === 'now' ? 'can stay' : verb('stay', grammar);
     return isWorseWay && until ? `${stays} down ${until}` : describeDowntime(option, grammar);
   };
-  const condition = isWorse ? describeIf(current.fault, isExample) : describeAnyFailure(kind);
+  const condition = isWorse ? describeIf(current.fault, isExample) : describeAnyFailure(cluster, kind);
   const who = formatHolders(services, 3);
   const missing = current.option.downtime.missing ?? current.option.dataLoss.missing;
   if (isWorse && aspect === 'unknown' && missing) {
@@ -112,7 +108,7 @@ export function recoveryLine(alike: AlikeRecoveries, isWorse: boolean): EffectLi
     return effectLine(`${condition}, ${what} ${who} is no longer known.`, describeMissing(missing), current.actions);
   }
   const preemption = isWorse && current.isPreempted ? ', because of preemption' : '';
-  const oldCondition = isWorse && !isSameFailure ? ` if ${formatAnyFailure(kind)} failed` : '';
+  const oldCondition = isWorse && !isSameFailure ? ` if ${formatAnyFailure(cluster, kind)} failed` : '';
   return effectLine(
     `${condition}, ${who} ${describe(current, 'now')}${preemption}.`,
     `Before, ${isPlural ? 'they' : 'it'} ${describe(old, 'before')}${oldCondition}.`,

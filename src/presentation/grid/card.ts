@@ -139,7 +139,7 @@ function* nightCard(cluster: Cluster, service: Member): Work<Card> {
   const interruption = night.interruptions.get(service);
   if (!interruption) return { ...plain, title: `${condition}, ${service.name} keeps running`, text: '' };
 
-  const { total_ms, missedRto_ms, outages, isAfterSettling, actions } = interruption;
+  const { longest_ms, total_ms, missedRto_ms, outages, isAfterSettling, actions } = interruption;
   const longestFirst = outages.toSorted((left, right) => right.ms - left.ms);
   const describeReason = (outage: PlannedOutage): string => {
     const reason = explanationOf(cluster, [outage]);
@@ -149,9 +149,9 @@ function* nightCard(cluster: Cluster, service: Member): Work<Card> {
   return {
     ...plain,
     actions: actions.map(formatAction),
-    title: `${condition}, ${describeCell(nightCellOf(night, service, interruption))}`,
+    title: `${condition}, ${describeCell(nightCellOf(cluster, night, service, interruption))}`,
     text: paragraph(
-      total_ms < Infinity && `That is ${formatRoundedUp(total_ms)} in all.`,
+      total_ms > longest_ms && `That is ${formatRoundedUp(total_ms)} in all.`,
       missedRto_ms !== undefined && `Its RTO is ${formatDuration(missedRto_ms)}.`,
       ...distinct(longestFirst.map(describeReason)).slice(0, maxReasons),
       isAfterSettling && `This is the outcome ${afterSettling}.`,

@@ -1,6 +1,7 @@
 /** The heads of the grid: the label of each column, their order, and the column into which each kind can fold. */
 import { type Fault, possibleFaults } from '../../analysis/failures/faults';
 import type { ColumnKind, FailureGrid, GridColumn } from '../../analysis/grid/grid';
+import { markOfCell } from '../../analysis/verdict/verdict';
 import type { Cluster } from '../../model/cluster';
 import { elementKinds, type FaultKind } from '../../model/kinds';
 import type { CellView, ColumnGroup, ColumnView, GridView } from '../../protocol/grid';
@@ -46,11 +47,11 @@ function labelOf({ kind, faults }: GridColumn): string {
 }
 
 function unknownCell(sentence: string): CellView {
-  const face = { text: '?', tone: 'amber', sentence } as const;
+  const face = { text: '?', tone: markOfCell(false, true, true), sentence } as const;
   return { downtime: face, dataLoss: face };
 }
 
-function columnView(cluster: Cluster, column: GridColumn): ColumnView {
+export function columnView(cluster: Cluster, column: GridColumn): ColumnView {
   const { key, kind, faults, gap } = column;
   if (gap === 'skipped' && isFaultKind(kind)) {
     const label = formatKindCount(possibleFaults(cluster, [kind]).length, kind);

@@ -13,8 +13,8 @@ import type { CombinationChoice, CombinationsView } from '../../protocol/failure
 import { memberOfSubject } from '../../run/applications';
 import { formatNumber, paragraph } from '../../util/text';
 import { questionViews } from '../questions/view';
+import { verdictView } from '../stated-verdict';
 import { verificationVerdict } from '../tolerance/text';
-import { verdictView } from '../tolerance/verdict';
 import { serviceKeyOf } from './view';
 
 /** Enough for all triples of 64 nodes. */
@@ -55,7 +55,7 @@ export function* combinationsView(cluster: Cluster, choice: CombinationChoice): 
     .toSorted((left, right) => right.faults.length - left.faults.length || worstFirst(left, right));
   const more = losses.length - maxListed;
   return {
-    verdict: { ...verdictView(verificationVerdict(cluster, verification, questions)), detail: '', links: [] },
+    verdict: verdictView({ ...verificationVerdict(cluster, { verification, questions }), sentence: '', settings: [] }),
     losses: losses.slice(0, maxListed).flatMap((outcome) => lossView(cluster, outcome)),
     note: paragraph(
       more > 0 && `${formatNumber(more)} more are not listed. Search for a name to see them.`,

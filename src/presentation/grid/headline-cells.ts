@@ -1,15 +1,14 @@
 /** Decides which cells of the grid the headline of the page *Failures* is about, so that one of them is selected. */
 import { faultsKey } from '../../analysis/failures/faults';
-import { isFatal, type Outcome } from '../../analysis/failures/outcome';
+import { isFatal, isAnyApplicationDown, type Outcome } from '../../analysis/failures/outcome';
 import { worstStatus } from '../../analysis/recovery/option';
 import { decidingFigure } from '../../analysis/targets/misses';
 import type { TargetsVerdict } from '../../analysis/targets/targets';
+import { targetsLead } from '../../analysis/targets/verdict';
 import { isRequired } from '../../analysis/tolerance/required';
 import { type DesignFailures, partsAmong } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import { present } from '../../util/arrays';
-import { targetsLead, verdictOnTargets } from '../targets/verdict';
-import { verdictOnFailures } from '../tolerance/single-faults';
 import type { AnalyzedDesign } from './page';
 import type { IsInHeadline } from './view';
 
@@ -26,7 +25,10 @@ function cellsOfTargets({ results, faults: covered }: TargetsVerdict): IsInHeadl
 /** The headline names nodes before other required failures, and a whole rather than its parts. */
 function cellsOfFailures(cluster: Cluster, { atRest, results, notTolerated }: DesignFailures): IsInHeadline {
   if (isFatal(atRest)) return (_, { kind }) => kind === 'at_rest';
-  const fatal: readonly Outcome[] = [...results, ...present(notTolerated)].filter(isFatal);
+  const stopsRequiredApplication = (outcome: Outcome): boolean =>
+    isAnyApplicationDown(outcome) && isRequired(cluster, outcome.faults);
+  const all: readonly Outcome[] = [...results, ...present(notTolerated)];
+  const fatal = all.filter((outcome) => isFatal(outcome) || stopsRequiredApplication(outcome));
   const ofNodes = fatal.filter(({ faults }) => faults.every(({ kind }) => kind === 'node'));
   const required = fatal.filter(({ faults }) => isRequired(cluster, faults));
   const gravest = [ofNodes, required].find(({ length }) => length > 0) ?? fatal;
@@ -36,8 +38,7 @@ function cellsOfFailures(cluster: Cluster, { atRest, results, notTolerated }: De
   return (_, { key }) => keys.has(key);
 }
 
-export function cellsOfHeadline({ design: { cluster }, failures, targets, errors }: AnalyzedDesign): IsInHeadline {
-  const isAboutTargets =
-    targets && targetsLead(verdictOnTargets(targets, errors), verdictOnFailures(cluster, failures), failures);
+export function cellsOfHeadline({ design: { cluster }, failures, targets }: AnalyzedDesign): IsInHeadline {
+  const isAboutTargets = targets && targetsLead(cluster, failures, targets);
   return isAboutTargets ? cellsOfTargets(targets) : cellsOfFailures(cluster, failures);
 }

@@ -6,30 +6,22 @@ import type { Work } from '../../analysis/progress';
 import type { OpenQuestion } from '../../analysis/questions/question';
 import { failureQuestions } from '../../analysis/questions/survival';
 import { targetQuestions } from '../../analysis/questions/targets';
+import { isMissed } from '../../analysis/recovery/option';
 import { simulatorOf } from '../../analysis/result/result';
 import { targetsOfDesign } from '../../analysis/targets/misses';
 import type { TargetsVerdict } from '../../analysis/targets/targets';
 import type { DesignFailures } from '../../analysis/tolerance/single-faults';
-import { errorFindings } from '../../checks/check';
 import type { Design } from '../../model/design';
 import { faultKinds } from '../../model/kinds';
 import type { CardView, FailuresAnswer } from '../../protocol/failures';
 import type { GridView } from '../../protocol/grid';
 import { unique } from '../../util/arrays';
-import { paragraph } from '../../util/text';
-import { withQuestions } from '../questions/verdict';
 import { questionViews } from '../questions/view';
+import { verdictView } from '../stated-verdict';
 import { factQuestions, firstTiersForm, tierFields } from '../targets/offers';
-import {
-  assumptionsBesideRequirements,
-  describeDesignErrors,
-  describeRequirements,
-  leadingVerdict,
-  verdictOnTargets,
-} from '../targets/verdict';
+import { assumptionsBesideRequirements, describeRequirements, leadingVerdict } from '../targets/verdict';
 import type { DesignVerdict } from '../tolerance/design-verdict';
 import { assumptionsOfFailures } from '../tolerance/single-faults';
-import { verdictView } from '../tolerance/verdict';
 import { cardOf } from './card';
 
 /** What the verdict on a design rests on. */
@@ -38,33 +30,26 @@ export interface AnalyzedDesign {
   readonly failures: DesignFailures;
   /** Undefined if nothing has a tier. */
   readonly targets: TargetsVerdict | undefined;
-  /** Sentences about the errors of the design. */
-  readonly errors: readonly string[];
 }
 
 export function* analyzeDesign(design: Design): Work<AnalyzedDesign> {
   const simulator = simulatorOf(design.cluster);
   const failures = yield* designFailuresWithTable(simulator);
   const targets = yield* targetsOfDesign(simulator);
-  return { design, failures, targets, errors: targets ? describeDesignErrors(errorFindings(design)) : [] };
+  return { design, failures, targets };
 }
 
-export function* questionsOfDesign({
-  design,
-  failures,
-  targets,
-  errors,
-}: AnalyzedDesign): Work<readonly OpenQuestion[]> {
+export function* questionsOfDesign({ design, failures, targets }: AnalyzedDesign): Work<readonly OpenQuestion[]> {
   const { cluster } = design;
-  const ofTargets = yield* targetQuestions(simulatorOf(cluster), targets, errors);
+  const ofTargets = yield* targetQuestions(simulatorOf(cluster), targets);
   return [...ofTargets, ...(yield* failureQuestions(cluster, failures))];
 }
 
 export function verdictOfDesign(analyzed: AnalyzedDesign, questions: readonly OpenQuestion[]): DesignVerdict {
-  const { design, failures, targets, errors } = analyzed;
+  const { design, failures, targets } = analyzed;
   const { cluster } = design;
   const open = [...questionViews(cluster, questions), ...factQuestions(cluster, targets)];
-  return withQuestions(leadingVerdict(cluster, failures, targets, errors), open);
+  return leadingVerdict(cluster, { failures, targets, questions: open });
 }
 
 /** Returns the card of the cell that is selected at first. */
@@ -82,18 +67,17 @@ export function failuresPage(
   analyzed: AnalyzedDesign,
   questions: readonly OpenQuestion[],
 ): Omit<FailuresAnswer, 'grid' | 'card' | 'lacksPatchNight'> {
-  const { design, failures, targets, errors } = analyzed;
+  const { design, failures, targets } = analyzed;
   const { cluster } = design;
   const verdict = verdictOfDesign(analyzed, questions);
-  const ofTargets = targets && verdictOnTargets(targets, errors);
   const assumptions = [
     ...(targets ? assumptionsBesideRequirements(cluster, targets) : []),
     ...assumptionsOfFailures(cluster, failures),
   ];
-  const redPage = ofTargets?.mark === 'red' ? 'targets' : 'tolerance';
+  const redPage = targets && isMissed(targets.status) ? 'targets' : 'tolerance';
   return {
     part: 'failures',
-    verdict: { ...verdictView(verdict), detail: paragraph(...errors), links: [] },
+    verdict: verdictView({ ...verdict, sentence: '', settings: [] }),
     remarks: verdict.sentence,
     remedies: verdict.mark === 'red' ? { page: redPage } : undefined,
     questions: questionViews(cluster, questions),

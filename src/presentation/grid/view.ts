@@ -1,5 +1,5 @@
 /** Arranges the cells of a grid in rows and columns: for a whole design, for a search, or for what a change alters. */
-import { type ChangedCells, findChangedCells } from '../../analysis/changes/changed-cells';
+import { type ChangedCells, type EarlierCell, findChangedCells } from '../../analysis/changes/changed-cells';
 import { describeState } from '../../analysis/failures/wording';
 import {
   longestCellFirst,
@@ -17,7 +17,7 @@ import type { CellFace, CellView, GridView, RowView } from '../../protocol/grid'
 import { append, distinct, groupBy, present } from '../../util/arrays';
 import { formatCount, paragraph } from '../../util/text';
 import { cellText, describeBrokenRequirement, describeCell, describeColumn, losesData } from './cells';
-import { columnGroups, describeWithoutColumn, foldedKeyOf } from './columns';
+import { columnGroups, columnView, describeWithoutColumn, foldedKeyOf } from './columns';
 import { designRows, type GridRow, listedRows } from './rows';
 
 /** Identifies a service across versions of a design. */
@@ -33,10 +33,14 @@ type SomeCells = readonly [PlacedCell, ...PlacedCell[]];
 export type IsInHeadline = (service: Member, column: GridColumn) => boolean;
 
 /** A cell that a change has altered, and what it was. */
-interface Change {
+interface Change extends EarlierCell {
   readonly column: GridColumn;
   readonly service: Member;
-  readonly old: GridCell | undefined;
+}
+
+function describeEarlier({ service, old, wasTried }: Change): string {
+  if (old) return describeCell(old);
+  return wasTried ? `${service.name} was not affected` : 'this was not tested';
 }
 
 function rankOfWidth({ kind, cells }: GridColumn): number {
@@ -59,7 +63,7 @@ class GridViewBuilder {
     for (const [service, [first, ...others]] of this.#cells)
       if (first) this.#gravest.set(service, gravestOf([first, ...others], longestCellFirst));
     for (const [column, services] of changed)
-      for (const [service, old] of services) append(this.#changes, service, { column, service, old });
+      for (const [service, earlier] of services) append(this.#changes, service, { column, service, ...earlier });
     const byKind = [...groupBy(grid.columns, ({ kind }) => kind)];
     this.#canFold = new Set(byKind.filter(([, { length }]) => length > 1).map(([kind]) => kind));
   }
@@ -134,11 +138,13 @@ class GridViewBuilder {
 
     const views: Record<string, CellView> = {};
     for (const [key, [first, ...others]] of byKey) if (first) views[key] = this.#cellView([first, ...others]);
-    for (const { column, service, old } of services.flatMap((own) => this.#changes.get(own) ?? [])) {
+    for (const change of services.flatMap((own) => this.#changes.get(own) ?? [])) {
+      const { column } = change;
       const condition = describeColumn(column.kind, column.faults);
       const running = { text: '', tone: 'none', sentence: `${condition}, ${unaffected}.` } as const;
-      const before = `Before: ${old ? describeCell(old) : `${service.name} was not affected`}.`;
-      for (const key of keysOf(column)) views[key] = { before, downtime: running, dataLoss: running, ...views[key] };
+      const empty = columnView(this.#grid.cluster, column).otherwise ?? { downtime: running, dataLoss: running };
+      const before = `Before: ${describeEarlier(change)}.`;
+      for (const key of keysOf(column)) views[key] = { before, ...empty, ...views[key] };
     }
     return views;
   }

@@ -5,6 +5,7 @@ import { movedRoles } from '../../analysis/result/moved';
 import { namesInOtherSubnet } from '../../analysis/result/moved-names';
 import { runResult, type Affected } from '../../analysis/result/result';
 import { untestedSubjects } from '../../analysis/result/statuses';
+import { markOfRow } from '../../analysis/verdict/verdict';
 import type { ImpactNote } from '../../diagram/diagram';
 import type { Cluster } from '../../model/cluster';
 import { remainingServicesOf } from '../../run/partial-roles';
@@ -62,7 +63,7 @@ function cautions(cluster: Cluster, run: Run): readonly string[] {
     before.length > 0 ? `${namesOf(before)} ${before.length === 1 ? 'is' : 'are'} down before the failure.` : '',
     ...atNewAddress(cluster, namesInOtherSubnet(cluster, run)).map(({ text }) => text),
     ...refused.slice(0, maxNotes).map(describeRefusal),
-    ...cautionTexts(cluster, run, ['failed_move', 'lucky_vote', 'exceeded_rto', 'ignored_value']),
+    ...cautionTexts(cluster, run, ['failed_move', 'lucky_vote', 'exceeded_rto']),
   ].filter((text) => text !== '');
 }
 
@@ -75,14 +76,14 @@ function redundancyNotes(cluster: Cluster, run: Run): readonly ImpactNote[] {
   const named = kept.length > maxNotes ? maxNotes - 1 : maxNotes;
   const texts = kept.slice(0, named).map(describeKept);
   if (kept.length > named) texts.push(`${namesOf(kept.slice(named))} also keep running on their other members.`);
-  return texts.map((text) => ({ mark: 'green', text }));
+  return texts.map((text) => ({ mark: markOfRow(cluster, 'holds'), text }));
 }
 
 /** `explained`: the services whose reason is given elsewhere. */
 export function impactNotes(cluster: Cluster, run: Run, explained: readonly Affected[] = []): readonly ImpactNote[] {
   return [
-    ...whyDown(cluster, run, new Set(explained)).map((text) => ({ mark: 'red' as const, text })),
-    ...cautions(cluster, run).map((text) => ({ mark: 'amber' as const, text })),
+    ...whyDown(cluster, run, new Set(explained)).map((text) => ({ mark: markOfRow(cluster, 'broken'), text })),
+    ...cautions(cluster, run).map((text) => ({ mark: markOfRow(cluster, 'reservation'), text })),
     ...redundancyNotes(cluster, run),
   ];
 }

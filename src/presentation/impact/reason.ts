@@ -40,9 +40,10 @@ export function previewReason(cluster: Cluster, run: Run, notes: readonly Impact
   if (ofDown) return ofDown;
   const longest = [...result.applications, ...result.affected].find((affected) => !isDownBefore(affected));
   const [note, ...otherNotes] = notes;
+  const keepsRunning = note?.mark === 'green' || note?.mark === 'none';
   const isNoteTheReason =
     result.outcome.untested !== undefined ||
-    (note?.mark === 'green' && result.applications.length === 0 && cluster.applications.all.length > 0);
+    (keepsRunning && result.applications.length === 0 && cluster.applications.all.length > 0);
   if (!longest || (note && isNoteTheReason)) return { reason: note?.text ?? '', otherNotes };
   const [caution] = result.staysDown ? [] : cautionTexts(cluster, run, ['lucky_vote', 'exceeded_rto']);
   if (caution) return { reason: caution, otherNotes: notes.filter(({ text }) => text !== caution) };

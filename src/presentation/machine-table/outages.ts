@@ -7,16 +7,18 @@ import { simulateStart } from '../../analysis/placement/after-start';
 import { plannedEffects } from '../../analysis/tolerance/planned-effects';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import { machineId } from '../../diagram/ids';
+import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { VirtualMachine } from '../../model/elements';
 import type { MachineCell, MachineOutages } from '../../protocol/machine-table';
 import { timings } from '../../simulation/rules';
 import { mapProgress } from '../../util/slices';
+import { stateOfCell } from '../stated-verdict';
 
 /** Sorts after every outage that ends. JSON has no infinity. */
 const endless = Number.MAX_SAFE_INTEGER;
 
-function outageCell(service: Service, result: SingleFault | undefined): MachineCell {
+function outageCell(cluster: Cluster, service: Service, result: SingleFault | undefined): MachineCell {
   const effect = result?.effects.find((candidate) => candidate.service === service.position);
   if (effect?.level === 'down') return { text: 'stays down', state: 'failed', amount: endless };
   if (effect?.level === 'unprotected') return { text: 'not protected', state: 'pending', amount: endless - 1 };
@@ -26,7 +28,7 @@ function outageCell(service: Service, result: SingleFault | undefined): MachineC
   if (effect?.missedRto_ms !== undefined) return { text: `${text}, misses its RTO`, state: 'pending', amount };
   if (result.losingData.includes(service)) return { text: `${text}, data may be lost`, state: 'pending', amount };
   // An outage is never shown as good: it can be too long for an application that needs the virtual machine.
-  return { text, state: effect ? 'information' : 'online', amount };
+  return { text, state: stateOfCell(cluster, effect ? 'nothing_judged' : 'holds'), amount };
 }
 
 /** Gives the effects the times and the missed RTOs that `targets` counts. */
@@ -54,7 +56,7 @@ export function* machineOutageCells(
     if (!service) return { text: 'is off', state: 'offline' };
     if (downAtRest.has(service)) return { text: 'does not start', state: 'failed', amount: endless };
     const node = service.group ? state.get('group', service.group.name, 'owner') : machine.values.host?.name;
-    return outageCell(service, typeof node === 'string' ? byNode.get(node.toLowerCase()) : undefined);
+    return outageCell(cluster, service, typeof node === 'string' ? byNode.get(node.toLowerCase()) : undefined);
   };
   return Object.fromEntries(cluster.virtualMachines.all.map((machine) => [machineId(machine), cellOf(machine)]));
 }

@@ -1,7 +1,7 @@
 /** The warnings of a maintenance plan, and its advice on the resiliency of volumes. */
 import type { DriveRisk } from '../../analysis/maintenance/drive-failure';
 import type { Maintenance } from '../../analysis/maintenance/plan';
-import { describeLeftOutGuest, outageHeadline } from '../../interchange/export/checklist';
+import { describeLeftOutGuest } from '../../interchange/export/checklist';
 import { formatCriticalNodes } from '../../model/pool-copies';
 import { distinct } from '../../util/arrays';
 import { formatSome } from '../../util/text';
@@ -32,9 +32,4 @@ export function describeLeftOutGuests({ leftOutGuests }: Maintenance): string | 
 /** Returns why a plan has an outage, as sentences without a period. */
 export function describeWarnings(plan: Maintenance): readonly string[] {
   return [...describeObstacles(plan), ...describePlanCauses(plan)];
-}
-
-/** Says in one paragraph that a plan has an outage, and why. */
-export function describeImpossible(plan: Maintenance): string {
-  return `${[outageHeadline(plan), ...describeWarnings(plan)].join('. ')}.`;
 }

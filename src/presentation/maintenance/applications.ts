@@ -28,3 +28,12 @@ export function formatMissedRtos({ missedRtos }: Maintenance): string {
   const target = `${names.length === 1 ? 'its' : 'their'} RTO${other_ms === undefined ? ` of ${formatDuration(rto_ms)}` : ''}`;
   return `, but ${formatSome(names, 2)} ${describeStatus('missed', names.length, target)}`;
 }
+
+/** Returns the headline of a possible plan. `describeEnd` says when it ends. */
+export function describeUpdated(plan: Maintenance, describeEnd: (end_ms: number) => string): string {
+  const { steps } = plan;
+  const last = steps.at(-1);
+  if (!last) return 'No node is up, so there is nothing to plan';
+  const nodes = ['The node is', 'Both nodes are'][steps.length - 1] ?? `All ${steps.length} nodes are`;
+  return `${nodes} updated ${describeEnd(last.to_ms)}${formatMissedRtos(plan)}`;
+}

@@ -1,20 +1,18 @@
 /** The content of the page *Plan Maintenance*. */
 import { settingsBehind } from '../../analysis/failures/losses';
 import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
-import { isGoodPlan, outageCauses, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
+import { outageCauses, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import { machineNames } from '../../analysis/maintenance/update-host';
+import { judgeMaintenance } from '../../analysis/maintenance/verdict';
 import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
 import { maintenanceSettingsOf } from '../../model/maintenance';
-import type { PageVerdictView } from '../../protocol/interchange';
 import type { InterruptedService, MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/maintenance';
 import type { QuestionView } from '../../protocol/questions';
 import { countOf, paragraph } from '../../util/text';
-import { namingIgnoredValues } from '../ignored-values';
-import { pageVerdictWithQuestions } from '../questions/verdict';
-import { settingLinks } from '../settings';
+import { verdictView, type VerdictWords, type StatedVerdict } from '../stated-verdict';
 import { describeDriveRisk, describeLeftOutGuests, describeResiliencyAdvice } from './advice';
-import { afterApplications, formatMissedRtos } from './applications';
+import { afterApplications, describeUpdated } from './applications';
 import { describePlanCauses } from './causes';
 import { describeGuestSteps } from './guest-steps';
 import { riskLines } from './risks';
@@ -163,26 +161,34 @@ function ticksOf(start: string, end_ms: number): MaintenanceView['ticks'] {
   }));
 }
 
-function maintenanceVerdict(cluster: Cluster, plan: Maintenance, start: string): PageVerdictView {
-  const { steps, isPossible } = plan;
-  if (!isPossible) {
+function describePlan(cluster: Cluster, plan: Maintenance): VerdictWords {
+  if (!plan.isPossible) {
     const { down, unmoved } = outageCauses(plan);
-    const links = settingLinks(settingsBehind([...down, ...unmoved]));
     const sentences = [...describeObstacles(plan).slice(0, 1), ...describePlanCauses(plan)];
-    const detail = paragraph(afterApplications(plan, `${sentences.join('. ')}.`), describePlanStarts(plan));
-    return { state: 'failed', title: outageHeadline(plan), detail, ...(links.length > 0 && { links }) };
+    return {
+      headline: outageHeadline(plan),
+      sentence: paragraph(afterApplications(plan, `${sentences.join('. ')}.`), describePlanStarts(plan)),
+      settings: settingsBehind([...down, ...unmoved]),
+    };
   }
-  const nodes =
-    steps.length === 1 ? 'The node is' : steps.length === 2 ? 'Both nodes are' : `All ${steps.length} nodes are`;
+  const { start } = maintenanceSettingsOf(cluster);
   return {
-    state: isGoodPlan(cluster, plan) ? 'online' : 'pending',
-    title: `${nodes} updated by ${clock(start, steps.at(-1)?.to_ms ?? 0)}${formatMissedRtos(plan)}`,
-    detail: paragraph(
+    headline: describeUpdated(plan, (end_ms) => `by ${clock(start, end_ms)}`),
+    sentence: paragraph(
       afterApplications(plan, describeOutcome(cluster, plan, 'VM')),
       ...riskLines(plan),
       describePlanStarts(plan),
     ),
   };
+}
+
+/** Returns the verdict on a plan in the words of its page. */
+export function maintenanceVerdict(
+  cluster: Cluster,
+  plan: Maintenance,
+  questions: readonly QuestionView[],
+): StatedVerdict {
+  return { ...judgeMaintenance(cluster, plan, questions), ...describePlan(cluster, plan) };
 }
 
 /** The plan as the page shows it. */
@@ -197,10 +203,7 @@ export function maintenanceView(
   const end_ms = endOfTimeLine(plan);
   return {
     part: 'maintenance',
-    verdict: pageVerdictWithQuestions(
-      namingIgnoredValues(cluster, maintenanceVerdict(cluster, plan, start)),
-      questions,
-    ),
+    verdict: verdictView(maintenanceVerdict(cluster, plan, questions)),
     questions,
     obstacles: obstacles.length > 0 ? `${obstacles.join('. ')}.` : null,
     advice: paragraph(describeLeftOutGuests(plan), describeResiliencyAdvice(plan)) || null,

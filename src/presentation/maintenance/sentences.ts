@@ -5,12 +5,7 @@ import { untestedAmong } from '../../analysis/failures/untested';
 import { describeReason } from '../../analysis/failures/losses';
 import type { Service, ServiceKind } from '../../analysis/failures/services';
 import { describeByReason, describeDown, serviceNouns } from '../../analysis/failures/wording';
-import {
-  joinedPeriods,
-  type InterruptionReason,
-  type OutagePeriod,
-  type PlannedOutage,
-} from '../../analysis/maintenance/interruptions';
+import type { InterruptionReason, PlannedOutage } from '../../analysis/maintenance/interruptions';
 import {
   preventsPlan,
   type Maintenance,
@@ -38,13 +33,13 @@ import { hasDevices } from '../../model/ties';
 import { machinesWithoutHost } from '../../model/unclustered';
 import { hasLiveMigration, lacksDomainForLiveMigration } from '../../model/workgroup';
 import type { Assumption } from '../../protocol/assumptions';
+import { joinedLengths, joinOutages } from '../../run/joined-outages';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { timings } from '../../simulation/rules';
 import {
   assumed,
   atNewAddress,
-  ignoredValueAssumptions,
   inOtherSubnet,
   kindsOfPlaces,
   loadBalancing,
@@ -55,7 +50,6 @@ import {
   untestedFailures,
 } from '../assumptions';
 import type { MachineWord } from '../capacity/sentences';
-import { describeUntestedApplications } from '../without-host';
 
 export const megabitsPerGigabit = 1000;
 
@@ -215,7 +209,7 @@ export function explanationOf(cluster: Cluster, alike: readonly [PlannedOutage, 
 /** Adds the lesser interruptions of a service to its gravest one. */
 function combined([gravest, ...others]: readonly [PlannedOutage, ...PlannedOutage[]]): PlannedOutage {
   const all = [gravest, ...others];
-  const periods = joinedPeriods(all);
+  const periods = joinOutages(all.flatMap((outage) => outage.periods));
   if (gravest.staysDown) return { ...gravest, periods };
   const sum = (parts: readonly { readonly ms: number }[]): number => parts.reduce((total, { ms }) => total + ms, 0);
   const byHost = groupBy(
@@ -241,10 +235,6 @@ export function groupInterruptions(cluster: Cluster, { interrupted }: Maintenanc
   }));
 }
 
-function lengthsOf(periods: readonly OutagePeriod[]): readonly number[] {
-  return periods.map(({ from_ms, to_ms }) => to_ms - from_ms);
-}
-
 function formatTimes(count: number): string {
   return count === 2 ? 'twice' : `${count} times`;
 }
@@ -260,8 +250,9 @@ function formatLongest(lengths_ms: readonly number[]): string {
 export function formatInterruption({ periods, staysDown, isPartial }: PlannedOutage): string {
   if (isPartial) return 'only partially online';
   if (staysDown) return 'stays down';
-  const length = formatLongest(lengthsOf(periods));
-  return periods.length > 1 ? `${formatTimes(periods.length)} ${length}` : length;
+  const lengths_ms = joinedLengths(periods);
+  const length = formatLongest(lengths_ms);
+  return lengths_ms.length > 1 ? `${formatTimes(lengths_ms.length)} ${length}` : length;
 }
 
 /** Returns `is interrupted twice for 1 min 24 s`, from the lengths of the interruptions of each subject. */
@@ -293,7 +284,8 @@ function describeInterruptedCount(plan: Maintenance, machine: MachineWord): stri
     [...byService.keys()].map(({ kind }) => kind),
     machine,
   );
-  const length = describeInterrupted([...byService.values()].map((outages) => lengthsOf(joinedPeriods(outages))));
+  const periodsByService = [...byService.values()].map((outages) => outages.flatMap(({ periods }) => periods));
+  const length = describeInterrupted(periodsByService.map(joinedLengths));
   const withoutQuorum = plan.interrupted.filter(losesGuestQuorum).map(({ service }) => service.name);
   return `${[`${services} ${length}`, ...about(withoutQuorum, 'loses quorum', 'lose quorum')].join('. ')}.`;
 }
@@ -305,12 +297,7 @@ export function describeOutcome(cluster: Cluster, plan: Maintenance, machine: Ma
   if (names.length === 0) return counted;
   const when = plan.steps.length < possibleHosts(cluster).length ? 'if' : 'while';
   const off = names.length === 1 ? `is off ${when} its node restarts` : `are off ${when} their nodes restart`;
-  const [applications] = describeUntestedApplications(cluster);
-  return paragraph(
-    `${formatSome(names)} ${off}.`,
-    applications && `${applications}.`,
-    plan.interrupted.length > 0 && counted,
-  );
+  return paragraph(`${formatSome(names)} ${off}.`, plan.interrupted.length > 0 && counted);
 }
 
 /** Maximum number of other critical nodes to name. */
@@ -397,7 +384,6 @@ export function maintenanceAssumptions(
   };
   const isSaved = steps.some(({ savingInDrain, savingInReturn }) => savingInDrain ?? savingInReturn);
   return [
-    ...ignoredValueAssumptions(cluster),
     ...notStartedAssumptions(cluster),
     ...sameProcessors(cluster.nodes.all, [...moved]),
     ...inOtherSubnet(cluster, changingSubnet(cluster, [...moved])).map(shown),

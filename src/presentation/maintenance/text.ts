@@ -1,28 +1,20 @@
 /** The text of `hacluster maintenance`: the verdict, the steps, the interruptions and the assumptions. */
 import { withoutLines, type Cite } from '../../analysis/failures/settings';
 import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
-import { isGoodPlan, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
+import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
+import { judgeMaintenance } from '../../analysis/maintenance/verdict';
 import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
 import { siteOf } from '../../model/sites';
 import type { QuestionView } from '../../protocol/questions';
 import { groupBy, sumBy } from '../../util/arrays';
-import { capitalised, formatCount, formatList, formatSome, paragraph } from '../../util/text';
+import { capitalised, formatCount, formatList, formatSome } from '../../util/text';
 import { assumptionLines } from '../assumptions';
-import { namingIgnoredValues } from '../ignored-values';
-import {
-  answer,
-  markOfState,
-  section,
-  table,
-  variants,
-  withoutExtraEmptyLines,
-  type Part,
-  type Printout,
-} from '../printout';
+import { section, table, variants, withoutExtraEmptyLines, type Part, type Printout } from '../printout';
 import { questionLines } from '../questions/verdict';
+import { verdictLines, otherDoubtLines, type StatedVerdict } from '../stated-verdict';
 import { describeLeftOutGuests, describeResiliencyAdvice } from './advice';
-import { afterApplications, formatMissedRtos } from './applications';
+import { afterApplications, describeUpdated } from './applications';
 import { describePlanCauses } from './causes';
 import { describeGuestSteps } from './guest-steps';
 import { riskLines } from './risks';
@@ -138,40 +130,33 @@ function interruptedLines({ explanation, interruptions }: InterruptionGroup): re
   return [...lines, `  ${explanation}`];
 }
 
-function verdictLines(
+/** Returns the verdict on a plan in the words of the command. */
+export function maintenanceCommandVerdict(
   cluster: Cluster,
   plan: Maintenance,
-  hasQuestions: boolean,
-  cite: Cite,
-): readonly (Line | Part)[] {
-  const { steps, isPossible } = plan;
-  const [obstacle = '', ...others] = describeObstacles(plan);
+  questions: readonly QuestionView[],
+): StatedVerdict {
+  const verdict = judgeMaintenance(cluster, plan, questions);
+  const [obstacle = ''] = describeObstacles(plan);
+  if (!plan.isPossible)
+    return { ...verdict, headline: outageHeadline(plan), sentence: afterApplications(plan, `${obstacle}.`) };
+  const headline = describeUpdated(plan, (end_ms) => `after ${formatSeconds(end_ms)}`);
+  const outcome = afterApplications(plan, describeOutcome(cluster, plan, 'virtual machine'));
+  return { ...verdict, headline, sentence: plan.steps.length > 0 ? outcome : '' };
+}
+
+function obstacleLines(plan: Maintenance, cite: Cite): Printout {
   const causeLines = (lines: Cite): Printout => describePlanCauses(plan, lines).map((cause) => `${cause}.`);
-  if (!isPossible)
-    return [
-      answer('red', `${outageHeadline(plan)}.`),
-      afterApplications(plan, `${obstacle}.`),
-      variants(
-        () => causeLines(withoutLines),
-        () => causeLines(cite),
-      ),
-      ...section(
-        'Also:',
-        others.map((one) => `  ${one}.`),
-      ),
-    ];
-  if (steps.length === 0) return [answer('amber', 'No node is up, so there is nothing to plan.')];
-  const nodes =
-    steps.length === 1 ? 'The node is' : steps.length === 2 ? 'Both nodes are' : `All ${steps.length} nodes are`;
-  const { state, title, detail } = namingIgnoredValues(cluster, {
-    state: !hasQuestions && isGoodPlan(cluster, plan) ? 'online' : 'pending',
-    title: `${nodes} updated after ${formatSeconds(steps.at(-1)?.to_ms ?? 0)}${formatMissedRtos(plan)}`,
-    detail: '',
-  });
+  const [, ...others] = describeObstacles(plan);
   return [
-    answer(markOfState(state), paragraph(`${title}.`, detail)),
-    afterApplications(plan, describeOutcome(cluster, plan, 'virtual machine')),
-    ...riskLines(plan),
+    variants(
+      () => causeLines(withoutLines),
+      () => causeLines(cite),
+    ),
+    ...section(
+      'Also:',
+      others.map((obstacle) => `  ${obstacle}.`),
+    ),
   ];
 }
 
@@ -182,8 +167,10 @@ export function maintenanceText(
   questions: readonly QuestionView[] = [],
   cite = withoutLines,
 ): Printout {
+  const verdict = maintenanceCommandVerdict(cluster, plan, questions);
   const lines: readonly (Line | Part)[] = [
-    ...verdictLines(cluster, plan, questions.length > 0, cite),
+    ...verdictLines(verdict),
+    ...(plan.isPossible ? riskLines(plan) : obstacleLines(plan, cite)),
     describePlanStarts(plan),
     ...questionLines(questions),
     '',
@@ -201,6 +188,7 @@ export function maintenanceText(
   ];
   return [
     ...withoutExtraEmptyLines(lines.filter((line) => line !== false && line !== undefined)),
+    ...otherDoubtLines(verdict),
     ...assumptionLines(maintenanceAssumptions(cluster, plan)),
   ];
 }

@@ -21,7 +21,6 @@ import { distinct } from '../../util/arrays';
 import { formatNumber, formatSome, paragraph } from '../../util/text';
 import { describeGap } from '../assumptions';
 import type { MarkedAnswer } from '../printout';
-import { describeOpenQuestions } from '../questions/verdict';
 import { describeGain } from './gain';
 import { describeSideEffects } from './side-effects';
 
@@ -64,11 +63,6 @@ export function describeNoRemedy(cluster: Cluster, lastResort?: string): string 
 }
 
 export const lastResortOfMaintenance = 'Announce the outage.';
-
-/** For a headline that does not count its open questions itself. */
-export function withQuestionCount({ mark, text }: MarkedAnswer, questions: readonly unknown[]): MarkedAnswer {
-  return { mark, text: paragraph(text, questions.length > 0 && `${describeOpenQuestions(questions)}.`) };
-}
 
 export function changedFiles(original: Design, changed: Design): readonly ChangedFile[] {
   return changed.documents

@@ -1,26 +1,29 @@
 /** What the result of a run suggests: the facts that the design lacks, and remedies. */
 import type { Work } from '../../analysis/progress';
-import { scenarioQuestions } from '../../analysis/questions/scenarios';
 import { findRecoveryInSlices } from '../../analysis/recovery/recovery';
 import { findMissingFacts } from '../../analysis/remedies/missing-facts';
 import type { AnsweredDesign } from '../../analysis/remedies/search';
 import type { SimulatedRun } from '../../analysis/remedies/trials/after-settling';
 import { isOnlySlow, mayHaveRemedies, meetsItsTarget, runTrial } from '../../analysis/remedies/trials/run';
 import { runResult } from '../../analysis/result/result';
+import { judgeRun } from '../../analysis/result/verdict';
 import type { Design } from '../../model/design';
 import type { Run } from '../../run/trace';
 import { mapProgress } from '../../util/slices';
 import { paragraph } from '../../util/text';
+import { scenarioQuestionViews } from '../questions/scenarios';
 import { describeResult } from '../result/headline';
 import { describeExcessOfHeadline } from '../result/rto';
+import { markedHeadline } from '../stated-verdict';
 import { checkPointedFirst, type OfferUpdates } from './checks';
-import { changedFiles, offerRemedies, type OfferSearch, type RemedyHeadline, withQuestionCount } from './offers';
+import { changedFiles, offerRemedies, type OfferSearch, type RemedyHeadline } from './offers';
 
 function* headlineOf({ answer: { cluster, run } }: AnsweredDesign<SimulatedRun>): Work<RemedyHeadline> {
   const recovery = yield* mapProgress(findRecoveryInSlices(cluster, run), () => ({ done: 0, total: 1 }));
-  const { mark, headline } = describeResult(cluster, run, recovery);
-  const text = paragraph(`${headline}.`, describeExcessOfHeadline(cluster, run));
-  const counted = withQuestionCount({ mark, text }, yield* scenarioQuestions(cluster, run));
+  const questions = yield* scenarioQuestionViews(cluster, run);
+  const verdict = { ...describeResult(cluster, run, recovery), ...judgeRun(cluster, run, questions) };
+  const { mark, text } = markedHeadline(verdict);
+  const counted = { mark, text: paragraph(text, describeExcessOfHeadline(cluster, run)) };
   // Without an outage, the headline of an untested run does not show that the change has helped.
   const { affected, concerns, staysDown } = runResult(cluster, run);
   const hidesGain = affected.length === 0 && !staysDown && concerns[0] === 'untested';

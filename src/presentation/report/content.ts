@@ -11,10 +11,12 @@ import { present } from '../../util/arrays';
 import { countOf, formatList, paragraph } from '../../util/text';
 import { alternativesSections } from '../capacity/alternatives';
 import { sizingSections } from '../capacity/report';
-import { describeQuestion, firstQuestions, withQuestions } from '../questions/verdict';
+import { describeQuestion, firstQuestions } from '../questions/verdict';
 import { questionViews } from '../questions/view';
+import { firstLines } from '../stated-verdict';
 import { factQuestions } from '../targets/offers';
 import { leadingVerdict } from '../targets/verdict';
+import { namedVerdict } from '../tolerance/design-verdict';
 import { failureSections, failureTimesSection } from '../tolerance/report';
 import { acceptanceLead, acceptanceSections } from './acceptance';
 import { appendixSections, reportAssumptions } from './appendix';
@@ -34,8 +36,6 @@ export interface ReportSource {
   readonly failures: ReportedFailures;
   /** Why a requirement is missed. */
   readonly cause?: string;
-  /** Sentences about the errors that put the targets in doubt. Findings of simulations are not among them. */
-  readonly errors?: readonly string[];
   readonly diagnostics?: readonly Diagnostic[];
   readonly questions?: readonly OpenQuestion[];
   readonly sizing?: (SizingWithGain & QuestionedSizing) | undefined;
@@ -130,37 +130,27 @@ function confirmSection(cluster: Cluster, questions: readonly ListedQuestion[]):
 
 /** Returns the report of a design. */
 export function clusterReport(source: ReportSource): ReportDocument {
-  const {
-    design,
-    failures,
-    sizing,
-    scenarios = [],
-    recovery = noRecovery,
-    cause = '',
-    errors = [],
-    date = '',
-  } = source;
+  const { design, failures, sizing, scenarios = [], recovery = noRecovery, cause = '', date = '' } = source;
   const { cluster } = design;
   const { customer = '', author = '', description = '' } = cluster.settings?.values ?? {};
   const facts = Object.entries({ Customer: customer, Author: author, Date: date }).filter(([, text]) => text !== '');
   const { targets } = failures;
   const questions = firstPageQuestions(source);
-  const { mark, predicate } = withQuestions(leadingVerdict(cluster, failures, targets, errors), questions);
-  const failedScenarios = describeFailedScenarios(scenarios);
-  const isDoubtful = mark === 'none' || (mark === 'green' && failedScenarios.length > 0);
-  const isRed = mark === 'red';
+  const verdict = namedVerdict(cluster.name, leadingVerdict(cluster, { failures, targets, questions, scenarios }));
+  const { headline, ofDoubt } = firstLines(verdict);
+  const isRed = verdict.mark === 'red';
   const problems = describeProblems(findingsOf(source).filter(({ code }) => !isRed || !rulesInVerdict.includes(code)));
   const shown = reportAssumptions(cluster, failures).filter(({ isShown }) => isShown);
   const order = orderSections(cluster, sizing, targets, recovery);
   const firstPage = [
-    targets ? recoveryTimesSection(cluster, targets, errors) : failureTimesSection(failures),
+    targets ? recoveryTimesSection(cluster, targets) : failureTimesSection(failures),
     ...order.firstPage,
     reportSection('What the verdict relies on', { lead: paragraph(...shown.map(({ text }) => text)) }),
     reportSection('Not covered', {
       lead: describeNotCovered(cluster, failures, recovery, sizing && smallestPurchase(sizing)),
     }),
     reportSection('To correct', {
-      lead: paragraph(...problems, problems.length > 0 && 'See Findings in the appendix.', ...failedScenarios),
+      lead: paragraph(...problems, problems.length > 0 && 'See Findings in the appendix.'),
     }),
     confirmSection(cluster, questions),
   ];
@@ -168,9 +158,9 @@ export function clusterReport(source: ReportSource): ReportDocument {
     kind: 'failover cluster report',
     name: cluster.name,
     subtitle: markAssumed(`Windows Server ${cluster.version}`, isReleaseAssumed(cluster)),
-    mark: isDoubtful ? 'amber' : mark,
-    verdict: `${cluster.name} ${predicate}`,
-    sentences: [paragraph(isRed && cause, describeDesign(cluster, failures))],
+    mark: verdict.mark,
+    verdict: [headline, ...describeFailedScenarios(scenarios)].join('. '),
+    sentences: [paragraph(ofDoubt, isRed && cause, describeDesign(cluster, failures))],
     cover: { description, facts, sections: firstPage.filter(hasContent) },
     sections: chaptersOf(source, order.parts),
   };

@@ -78,7 +78,7 @@ export function recoveryParts(views: readonly StepView[], followUps: readonly Fo
 
 /** The first lines of a report. */
 interface ReportSummary {
-  readonly mark: 'green' | 'amber' | 'red';
+  readonly mark: 'green' | 'amber' | 'red' | 'none';
   readonly verdict: string;
   /** The first follows the verdict; the others are a list below it. */
   readonly sentences: readonly string[];

@@ -15,8 +15,8 @@ import { isRateAssumed } from '../../model/stated';
 import type { Assumption } from '../../protocol/assumptions';
 import { reportLimits } from '../../util/limits';
 import { capitalised, formatCount, formatList, formatNumber, paragraph } from '../../util/text';
-import { availabilityView, formatMainCause } from '../availability';
-import { maintenanceView } from '../maintenance/plan';
+import { availabilityView, formatMainCause, availabilityVerdict } from '../availability';
+import { maintenanceView, maintenanceVerdict } from '../maintenance/plan';
 import { riskLines } from '../maintenance/risks';
 import { stepLines } from '../maintenance/text';
 import { describeQuestion } from '../questions/verdict';
@@ -53,15 +53,16 @@ function* downtimeParts(simulator: FailureSimulator, known: readonly Assumption[
   const rated = new Set(ratedFaults(cluster, all).map(({ fault }) => fault));
   if ((yield* findUncountedPoints(simulator, all, rated, { done: 0, total: 1 })).length > 0) return {};
   const estimate = yield* estimateAvailability(simulator, faultKinds);
-  const { verdict, rows, note, assumptions } = availabilityView(cluster, estimate);
+  const { headline, sentence } = availabilityVerdict(cluster, estimate);
+  const { rows, note, assumptions } = availabilityView(cluster, estimate);
   const assumed = estimate.rated
     .flatMap((fault) => elementToRate(cluster, fault) ?? [])
     .filter((element) => isRateAssumed(cluster, element));
   const cells = rows.map(({ name, down, available, causes }) => [name, down, available, formatMainCause(causes)]);
   return {
     lead: paragraph(
-      `${verdict.title}.`,
-      verdict.detail,
+      `${headline}.`,
+      sentence,
       assumed.length > 0 && `The failure rate of ${namesOrCount(assumed, 'element')} is assumed.`,
     ),
     tables: [{ head: ['Service', 'Down', 'Available', 'Mostly because of'], numbers: [1, 2], rows: cells }],
@@ -81,6 +82,7 @@ function* updateParts(
   if (plan.steps.length + plan.refusedDrains.length === 0) return {};
   const questions = questionViews(cluster, yield* maintenanceQuestions(cluster, request, plan));
   const view = maintenanceView(cluster, plan, questions);
+  const { headline, sentence } = maintenanceVerdict(cluster, plan, questions);
   const { start, updateMinutes } = view;
   const head = ['Node', 'When', 'Moves', 'Drain', 'Update', 'Return', capitalised(view.catchUp)];
   const rows = view.steps.map((step) => [
@@ -108,7 +110,7 @@ function* updateParts(
     ...textsWithout(view.assumptions, known),
   ];
   return {
-    lead: paragraph(`${view.verdict.title}.`, view.verdict.detail),
+    lead: paragraph(`${headline}.`, sentence),
     tables: rows.length > 0 ? [{ head, numbers: [3, 4, 5, 6], rows }] : [],
     list: list.filter((line) => typeof line === 'string').filter(Boolean),
   };

@@ -14,7 +14,6 @@ import { targetQuestions } from '../../analysis/questions/targets';
 import { withManualTakeover } from '../../analysis/questions/manual-takeover';
 import { findingsWithoutPurchases } from '../../analysis/rules/rules';
 import { simulatorOf } from '../../analysis/result/result';
-import { errorFindings } from '../../checks/check';
 import { withLaterFindings } from '../../checks/suppressions';
 import { reportedFailures } from '../../analysis/report/failures';
 import { listSingleFaults } from '../../analysis/tolerance/single-faults';
@@ -29,7 +28,6 @@ import { listAlternatives, rowsOfAnswer } from '../capacity/alternatives';
 import { distinct } from '../../util/arrays';
 import { paragraph } from '../../util/text';
 import { describeAssumption, designAssumptions } from '../assumptions';
-import { describeDesignErrors } from '../targets/verdict';
 import { describeRedCell } from '../tolerance/report';
 import { reportAssumptions } from './appendix';
 import { clusterReport, type ReportSource } from './content';
@@ -106,14 +104,13 @@ export function* simulateForReport(
     hidden.has(code) || found.some((one) => one.code === code && isSamePlace(one.place, place));
   const further = simulated.filter((finding) => !isKnown(finding));
   const diagnostics = diagnosticsOf(documents, withLaterFindings(found, further)).flatMap((file) => file.diagnostics);
-  const errors = failures.targets ? describeDesignErrors(errorFindings(design)) : [];
   const questions = [
-    ...(yield* inPart('Open questions of the targets', targetQuestions(simulator, failures.targets, errors))),
+    ...(yield* inPart('Open questions of the targets', targetQuestions(simulator, failures.targets))),
     ...(yield* inPart('Open questions', failureQuestions(cluster, failures))),
   ];
   // This comes last, because its variants displace the runs that the other parts share.
   const sizing = simulator.services.length > 0 && !limit ? yield* sizeForReport(design, growth) : undefined;
-  return { design, failures, cause, errors, questions, sizing, scenarios, recovery, plans, diagnostics };
+  return { design, failures, cause, questions, sizing, scenarios, recovery, plans, diagnostics };
 }
 
 /** Creates the report of a design. */

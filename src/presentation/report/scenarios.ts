@@ -1,5 +1,6 @@
 /** Scenarios in the report of a design: whether each passes, and how its run ends. */
 import type { Progress } from '../../analysis/progress';
+import type { TriedScenario } from '../../analysis/result/verdict';
 import { runScenario } from '../../analysis/scenarios';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
@@ -10,8 +11,7 @@ import { describeResult } from '../result/headline';
 import { describeUntestedScenario } from '../result/untested';
 import type { ReportSection } from './document';
 
-export interface ReportedScenario {
-  readonly name: string;
+export interface ReportedScenario extends TriedScenario {
   readonly result: 'passed' | 'failed' | 'not tested' | 'no expectations';
   readonly headline: string;
   readonly actions: readonly string[];
@@ -26,6 +26,7 @@ function* reportedScenario(cluster: Cluster, scenario: Scenario): Generator<Prog
   if ('refused' in attempt)
     return {
       name,
+      run: undefined,
       result: 'failed',
       headline: 'Cannot be run',
       actions: [],
@@ -41,6 +42,7 @@ function* reportedScenario(cluster: Cluster, scenario: Scenario): Generator<Prog
   const result = problems.length > 0 ? 'failed' : verdicts.length > 0 ? 'passed' : 'no expectations';
   return {
     name,
+    run: attempt.run,
     result: untested === undefined ? result : 'not tested',
     headline: describeResult(cluster, attempt.run).headline,
     actions: input.actions.map(({ time_ms, text }) =>
@@ -62,10 +64,14 @@ export function* reportedScenarios(cluster: Cluster): Generator<Progress, readon
   return reported;
 }
 
-/** Returns the sentence for the top of the report; nothing if no scenario failed. */
+/** Returns the end of the headline of the report; nothing if no scenario failed. */
 export function describeFailedScenarios(scenarios: readonly ReportedScenario[]): readonly string[] {
   const failed = scenarios.filter(({ result }) => result === 'failed').map(({ name }) => `“${name}”`);
-  return failed.length > 0 ? [`${failed.length === 1 ? 'Scenario' : 'Scenarios'} ${formatList(failed)} failed.`] : [];
+  return failed.length > 0
+    ? [
+        `${failed.length === 1 ? 'Scenario' : 'Scenarios'} ${formatList(failed)} ${failed.length === 1 ? 'fails' : 'fail'}`,
+      ]
+    : [];
 }
 
 /** Returns the section *Scenarios*; nothing if the design has none. */

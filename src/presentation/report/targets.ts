@@ -1,8 +1,11 @@
 /** The targets in the report of a design: how soon everything is back, and why a target is not met. */
-import { rankOf, worstStatus, type RecoveryMethod, type TargetStatus } from '../../analysis/recovery/option';
+import { rankOf, worstStatus, isMissed, type RecoveryMethod, type TargetStatus } from '../../analysis/recovery/option';
 import type { FigureName } from '../../analysis/targets/misses';
 import type { TargetResult, TargetsVerdict, UnjudgedResult } from '../../analysis/targets/targets';
+import { targetsWithDoubts } from '../../analysis/targets/verdict';
 import { formatFigure, formatHolderCount, targetOf } from '../../analysis/targets/wording';
+import { gravestResult } from '../../analysis/verdict/evidence';
+import { markOfRow } from '../../analysis/verdict/verdict';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { FaultKind } from '../../model/kinds';
@@ -12,7 +15,6 @@ import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, formatList, paragraph, withArticle } from '../../util/text';
 import { targetsView } from '../targets/table';
 import { formatSum, missedCases } from '../targets/text';
-import { statusWith } from '../targets/verdict';
 import { markAssumed } from './assumed';
 import { reportSection, type ReportSection, type ReportTable } from './document';
 import { formatMembers } from './members';
@@ -30,8 +32,6 @@ const methodNames: Readonly<Partial<Record<RecoveryMethod, string>>> = {
 
 /** With more rows, different figures share a row. */
 const maxRows = 8;
-
-const marks = { unrecoverable: 'red', missed: 'red', unknown: 'amber', met: 'green' } as const;
 
 /** Returns the largest figure of a row, and its target. */
 function cellOf(row: Results, scope: Scope, figure: FigureName): Cell {
@@ -102,20 +102,13 @@ const figuresOf = (own: Results) =>
   own.map((result) => [formatFigure(result, 'downtime'), formatFigure(result, 'dataLoss'), methodsOf([result])]);
 const disasterFiguresOf = (own: Results) => figuresOf(own).filter((_, index) => own[index]?.scope === 'disaster');
 
-function timesTable(
-  found: TargetsVerdict,
-  errors: readonly string[],
-  rows: readonly Results[],
-  nameOf: (row: Results) => Cell,
-) {
+function timesTable(cluster: Cluster, found: TargetsVerdict, rows: readonly Results[], nameOf: (row: Results) => Cell) {
   const losesData = rows.flat().some(({ scope, dataLoss: { option, status } }) => {
     return (
       scope === 'component' && (option.dataLoss.ms > 0 || option.dataLoss.missing !== undefined || status !== 'met')
     );
   });
-  const statuses = rows.map(
-    (row) => row[0].tier && statusWith(worstStatus(row.flatMap(({ status }) => status ?? [])), errors),
-  );
+  const statuses = rows.map((row) => row[0].tier && worstStatus(row.flatMap(({ status }) => status ?? [])));
   const cells = rows.map((row, index): readonly Cell[] => [
     nameOf(row),
     cellOf(row, 'component', 'downtime'),
@@ -131,7 +124,9 @@ function timesTable(
     numbers: [],
     rows: cells.map((row) => row.map(([text]) => text)),
     details: cells.map((row) => row.map(([, detail]) => detail)),
-    marks: cells.map((row) => row.map(([, , status]) => status && marks[status])),
+    marks: cells.map((row) =>
+      row.map(([, , status]) => status && markOfRow(cluster, gravestResult(isMissed(status), status === 'unknown'))),
+    ),
   };
   return { table, losesData };
 }
@@ -148,13 +143,10 @@ function describeGrowth({ growth }: TargetsVerdict): string {
 }
 
 /** Returns the first table of the report, with a row for those of a tier that are back alike. */
-export function recoveryTimesSection(
-  cluster: Cluster,
-  found: TargetsVerdict,
-  errors: readonly string[],
-): ReportSection {
+export function recoveryTimesSection(cluster: Cluster, simulated: TargetsVerdict): ReportSection {
+  const found = targetsWithDoubts(cluster, simulated);
   const rows = groupResults(found, [figuresOf, disasterFiguresOf, methodsOf]);
-  const { table, losesData } = timesTable(found, errors, rows, (row) => {
+  const { table, losesData } = timesTable(cluster, found, rows, (row) => {
     const { tier } = row[0];
     const names = [...groupBy(holdersOf(row), ({ kind }) => kind === 'application')]
       .map(([isApplication, some]) =>
@@ -170,7 +162,7 @@ export function recoveryTimesSection(
       'Each figure is the worst of its row.',
       component.length > 0 &&
         `A component is ${formatKinds(component)}${losesData ? '' : '; in these rows, its failure loses no data'}.`,
-      errors.length === 0 && describeGrowth(found),
+      describeGrowth(found),
     ),
   });
 }

@@ -7,18 +7,15 @@ import {
   describeState,
   namesLosingData,
 } from '../../analysis/failures/wording';
-import type { Concern } from '../../analysis/result/mark';
+import type { Concern } from '../../analysis/result/concerns';
 import { runResult, type RunResult, type WorseVote } from '../../analysis/result/result';
 import { exceededRtos } from '../../analysis/result/rto';
-import { ignoredValues } from '../../checks/ignored-values';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { formOf, type Run } from '../../run/trace';
 import { present } from '../../util/arrays';
 import { formatSome, paragraph } from '../../util/text';
 import { describeWhyUntested } from '../assumptions';
-import { describeIgnoredValues } from '../tolerance/design-verdict';
-import { describeUntestedApplications } from '../without-host';
 import { describeLosses, describeResumed, describeSteps, isForcedWithoutOutage } from './recovered';
 import { describeExceededRtos, describeMissingRto } from './rto';
 import { withVerb } from './subjects';
@@ -114,10 +111,6 @@ const wordings: Readonly<Record<Concern, (described: Described) => readonly Caut
     }));
   },
   beside_machines: cautionsBesideMachines,
-  without_host: ({ cluster }) => {
-    const [withoutHost = '', brief = ''] = describeUntestedApplications(cluster);
-    return [{ brief, text: `${withoutHost}. Expectations count such a VM as off.` }];
-  },
   down_at_start: ({ result }) => {
     const late = result.downAtStart.map(({ subject }) => subject);
     return [
@@ -141,11 +134,6 @@ const wordings: Readonly<Record<Concern, (described: Described) => readonly Caut
   exceeded_rto: ({ cluster, run }) => {
     const exceeded = exceededRtos(run, cluster);
     return [{ brief: describeMissingRto(exceeded), text: describeExceededRtos(exceeded) }];
-  },
-  ignored_value: ({ cluster }) => {
-    const ignored = ignoredValues(cluster);
-    const brief = `${ignored.length === 1 ? 'a value is' : `${ignored.length} values are`} ignored`;
-    return [{ brief, text: paragraph(`${describeIgnoredValues(cluster) ?? ''}.`, ignored[0]?.message) }];
   },
 };
 

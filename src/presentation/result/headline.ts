@@ -5,14 +5,13 @@ import { downReasonTexts } from '../../analysis/failures/reasons';
 import { describeState, formatApplications } from '../../analysis/failures/wording';
 import type { Recovery } from '../../analysis/recovery/recovery';
 import { siteKeepingQuorum } from '../../analysis/result/links';
-import type { Mark } from '../../analysis/result/mark';
 import { movedRoles } from '../../analysis/result/moved';
 import { isClusterStop, missingVotes } from '../../analysis/result/quorum-loss';
 import { runResult, type Affected, type RunResult } from '../../analysis/result/result';
+import { judgeRun } from '../../analysis/result/verdict';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { ResultNote } from '../../protocol/result';
-import { applicationsWithoutHost } from '../../run/applications';
 import { lostResourcesOfPartialRole, remainingServicesOf } from '../../run/partial-roles';
 import { endState } from '../../run/state';
 import { downSubjectsOf } from '../../run/status/statuses';
@@ -22,6 +21,7 @@ import type { RuleId } from '../../simulation/rules';
 import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatSome, paragraph } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
+import { pageWords, type StatedVerdict } from '../stated-verdict';
 import { leadWithApplications, recoversApplications, type ResultTexts } from './applications';
 import { describeAvoidable } from './avoidable';
 import { cautionsOfRun, describeFailedExpectations, maxNotes, type Caution } from './cautions';
@@ -49,7 +49,6 @@ import { describeExcessOfHeadline } from './rto';
 import { formatAffected, formatSubjects, withVerb } from './subjects';
 
 interface ResultWords extends ResultTexts {
-  readonly mark: Mark;
   /** What the headline and the sentence have no space for. */
   readonly notes: readonly ResultNote[];
 }
@@ -211,14 +210,14 @@ function describeServicesOfRun(
   cautions: readonly Caution[],
 ): ResultWords {
   const result = runResult(cluster, run);
-  const { mark, affected, outcome } = result;
+  const { affected, outcome } = result;
   const moved = movedRoles(cluster, run);
   const notesOf = (some: readonly Pick<Caution, 'text'>[]) =>
-    some.map(({ text }): ResultNote => ({ mark: 'amber', text }));
+    some.map(({ text }): ResultNote => ({ kind: 'caution', text }));
   if (result.down.length > 0 || !result.isClusterRunning) {
     const { more, headline, brief, ...words } = describeRed(cluster, run, result, recovery);
     const open = outcome.notTested.length > 0 ? `; ${withVerb(outcome.notTested, 'is', 'are')} not tested` : '';
-    const notes = [...more.map((text): ResultNote => ({ mark: 'red', text })), ...notesOf(cautions)];
+    const notes = [...more.map((text): ResultNote => ({ kind: 'outage', text })), ...notesOf(cautions)];
     const failed = result.failedExpectations > 0 ? `; ${describeFailedExpectations(run, result)}` : '';
     const lost = describeAlsoLost(outcome, recovery);
     const full = headline + lost + open + failed;
@@ -226,7 +225,6 @@ function describeServicesOfRun(
     const end = `${open && '; not all is tested'}${lost && '. Data may be lost'}`;
     return {
       ...words,
-      mark,
       headline: fittingHeadline(full, headline + failed + end, brief + failed + end, brief + end),
       sentence: paragraph(words.sentence, result.isClusterRunning && describeMoved(moved)),
       notes,
@@ -243,10 +241,9 @@ function describeServicesOfRun(
   if (!first) {
     const sentence = affected.length > 0 ? '' : paragraph('Every role kept running.', describeMoved(moved));
     const outdated = describeOutdatedReplicas(cluster, run).slice(0, maxNotes);
-    return { mark, label, headline: back, sentence, notes: notesOf(outdated.map((text) => ({ text }))) };
+    return { label, headline: back, sentence, notes: notesOf(outdated.map((text) => ({ text }))) };
   }
   const words = {
-    mark,
     sentence: paragraph(first.text, affected.length === 0 && describeMoved(moved)),
     notes: notesOf(others),
   };
@@ -259,8 +256,7 @@ function describeServicesOfRun(
       headline: fittingHeadline(`${running}, but ${first.brief}`, `${running}, but another service stopped`),
     };
   }
-  const known = affected.length === 0 && applicationsWithoutHost(cluster).length > 0 ? 'No role is interrupted' : back;
-  const headline = fittingHeadline(`${known}, but ${first.brief}`, `All roles are back, but ${first.brief}`);
+  const headline = fittingHeadline(`${back}, but ${first.brief}`, `All roles are back, but ${first.brief}`);
   const { recoverySteps, dataLoss, refused } = result;
   const [longest] = affected;
   if (recoverySteps.length === 0 || refused.length > 0 || !longest || isForcedWithoutOutage(run, recoverySteps))
@@ -271,7 +267,6 @@ function describeServicesOfRun(
     maxNotes,
   );
   return {
-    mark,
     label,
     headline: dataLoss.length > 0 ? `${describeWhereBack(cluster, run, affected)}. Data may be lost` : headline,
     sentence: `${steps} ${describeLongestOutage(affected, longest)}${describeWaits(cluster, run, recoverySteps)}.`,
@@ -287,7 +282,7 @@ function reservationOf(cluster: Cluster, run: Run, cautions: readonly Caution[])
 }
 
 /** Puts the result of a run into words. `recovery`: its steps, once they are known. */
-export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery): ResultWords {
+export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery): StatedVerdict & ResultWords {
   const cautions = cautionsOfRun(cluster, run);
   const excess = describeExcessOfHeadline(cluster, run);
   // The excess refers to the time in the headline, so no caution may come between them.
@@ -302,11 +297,13 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
   const notes = [
     ...words.notes,
     ...[...inNotes, ...describeAvoidable(cluster, run), ...caveatsOfRun(cluster, run)].map((text): ResultNote => ({
-      mark: 'amber',
+      kind: 'caution',
       text,
     })),
   ];
   return {
+    ...judgeRun(cluster, run),
+    saidDoubts: ['not_tested', 'cut_short'],
     ...words,
     ...texts,
     notes,
@@ -317,4 +314,10 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
       describeGuestServices(cluster, run),
     ),
   };
+}
+
+/** The same with the gravest doubt in its words, for a page. */
+export function statedResult(cluster: Cluster, run: Run, recovery?: Recovery): StatedVerdict & ResultWords {
+  const described = describeResult(cluster, run, recovery);
+  return { ...described, ...pageWords(described) };
 }

@@ -33,7 +33,7 @@ import { describeFollowUps } from '../recovery/follow-ups';
 import { describeRecovery } from '../recovery/recovery';
 import { describeRepairs, describeRepairsInstead } from '../recovery/repairs';
 import { situationAfter } from '../recovery/situation';
-import { describeResult } from './headline';
+import { statedResult } from './headline';
 
 /** Names the assumption by which a forced failover does not help; empty if it plays no part. */
 function describeNoPartner(cluster: Cluster, run: Run): string {
@@ -100,7 +100,7 @@ export function* recoveryView(cluster: Cluster, run: Run): Generator<undefined, 
   const isInRunbook = causes === 1 && failures.length === 1 && failures[0]?.phrase.form !== 'fail workload';
   if (!recovery)
     return repairs === '' && followUps.length === 0 ? null : { plan: null, repairs, copies, isInRunbook, followUps };
-  const { headline, sentence } = describeResult(cluster, run, recovery);
+  const { headline, sentence } = statedResult(cluster, run, recovery);
   const plan = {
     headline,
     sentence,

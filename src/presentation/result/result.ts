@@ -27,7 +27,7 @@ import { htmlReport, markdownReport } from '../report/render';
 import { candidateRows, expectationsAt } from '../timeline/event-details';
 import { describeRun } from '../timeline/story';
 import { runAssumptions, shownAssumptions } from './assumptions';
-import { describeResult } from './headline';
+import { describeResult, statedResult } from './headline';
 import { describeOutageRow, formatOutageTotal, settingsOfResult } from './reasons';
 
 /** Maximum number of outages in a report. The rest is only counted. */
@@ -66,7 +66,7 @@ export function resultView(
     downtime: downtimeView(cluster, run, lineOf),
     notes: [
       ...describeResult(cluster, run).notes,
-      ...shownAssumptions(cluster, run).map(({ text }) => ({ mark: 'amber' as const, text })),
+      ...shownAssumptions(cluster, run).map(({ text }) => ({ kind: 'caution' as const, text })),
     ],
     links: linksToSettings(lineOf, cluster, settingsOfResult(runResult(cluster, run))),
     isRecovered: runResult(cluster, run).recoverySteps.length > 0,
@@ -143,7 +143,7 @@ export function resultReport(
   recovery?: RecoveryView | null,
   phases?: ReportPhases,
 ): string {
-  const { mark, notes, ...words } = describeResult(cluster, run);
+  const { mark, notes, ...words } = statedResult(cluster, run);
   const { headline, sentence } = recovery?.plan ?? words;
   const report: ReportDocument = {
     kind: 'simulation report',

@@ -33,6 +33,7 @@ export function describeExceededRtos(exceeded: readonly TimedDowntime[]): string
   const { holder, rto_ms } = first;
   return paragraph(
     `${holder.name} is down for ${formatExcess(first)} more than its RTO of ${formatDuration(rto_ms)}.`,
+    first.isJoined && 'Outages that are less than a minute apart count as one.',
     describeOthers(exceeded, first),
   );
 }

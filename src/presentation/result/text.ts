@@ -4,8 +4,12 @@ import { withoutLines } from '../../analysis/failures/settings';
 import { findRecovery } from '../../analysis/recovery/recovery';
 import { runResult, type Affected } from '../../analysis/result/result';
 import { untestedScenario } from '../../analysis/result/untested';
+import { judgeSimulation } from '../../analysis/result/verdict';
+import type { AskedQuestion } from '../../analysis/verdict/evidence';
+import { markOfRow } from '../../analysis/verdict/verdict';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration, formatRounded } from '../../model/duration';
+import type { QuestionView } from '../../protocol/questions';
 import type { RecoveryView } from '../../protocol/result';
 import type { Run } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
@@ -14,9 +18,11 @@ import { formatCount, formatSome } from '../../util/text';
 import { shownAssumptionLines } from '../assumptions';
 import { downtimeSection } from '../downtime/text';
 import { answer, deferred, details, markedResult, section, table, variants, type Printout } from '../printout';
+import { questionLines } from '../questions/verdict';
 import { quotePath } from '../shell-arguments';
 import { recoveryLines, recoveryOutline } from '../recovery/text';
 import { describeLinks, settingLinks } from '../settings';
+import { firstLines, otherDoubtLines } from '../stated-verdict';
 import { runAccount } from '../timeline/story';
 import { runAssumptions, shownAssumptions } from './assumptions';
 import { describeResult } from './headline';
@@ -47,12 +53,17 @@ function eventLines({ events, end_ms, bounded }: Run, indent: number): Printout 
   return [table(rows, { numbers: [0, 1], indent }), ' '.repeat(indent) + end];
 }
 
-function resultLines(cluster: Cluster, run: Run): Printout {
-  const { mark, headline, sentence, notes } = describeResult(cluster, run, findRecovery(cluster, run));
-  return [
-    answer(mark, `${headline}.`),
-    ...[sentence, ...notes.map(({ text }) => text)].filter(Boolean).map((text) => `  ${text}`),
-  ];
+/** Returns the verdict on a run and its expectations, in the words of the run. */
+export function simulationVerdict(cluster: Cluster, run: Run, questions: readonly AskedQuestion[]) {
+  const described = describeResult(cluster, run, findRecovery(cluster, run));
+  const saidDoubts = runResult(cluster, run).outcome.untested ? described.saidDoubts : (['cut_short'] as const);
+  return { ...described, ...judgeSimulation(cluster, run, questions), saidDoubts: saidDoubts ?? [] };
+}
+
+function resultLines(verdict: ReturnType<typeof simulationVerdict>): Printout {
+  const { headline, ofDoubt } = firstLines(verdict);
+  const sentences = [ofDoubt, verdict.sentence, ...verdict.notes.map(({ text }) => text)];
+  return [answer(verdict.mark, `${headline}.`), ...sentences.filter(Boolean).map((text) => `  ${text}`)];
 }
 
 function outageSections(cluster: Cluster, run: Run): Printout {
@@ -79,15 +90,17 @@ function repeatedSection({ waiting }: Run): Printout {
 
 function expectedSection(cluster: Cluster, run: Run): Printout {
   const untested = untestedScenario(cluster, run);
-  const met = untested
-    ? ({ mark: 'amber', word: 'NOT TESTED' } as const)
-    : ({ mark: 'green', word: 'passed' } as const);
+  const met = {
+    mark: markOfRow(cluster, untested ? 'reservation' : 'holds'),
+    word: untested ? 'NOT TESTED' : 'passed',
+  };
+  const failed = { mark: markOfRow(cluster, 'broken'), word: 'FAILED' };
   // The result already names the failures that are not tested.
   const why = untested?.kind === 'faults' ? undefined : describeUntestedScenario(cluster, run);
-  const lines = run.verdicts.flatMap(({ passed, text, detail, note }) => [
-    markedResult(passed ? met.mark : 'red', `  ${passed ? met.word : 'FAILED'}: ${text} (${detail})`),
-    ...(note === undefined ? [] : [`    ${note}`]),
-  ]);
+  const lines = run.verdicts.flatMap(({ passed, text, detail, note }) => {
+    const { mark, word } = passed ? met : failed;
+    return [markedResult(mark, `  ${word}: ${text} (${detail})`), ...(note === undefined ? [] : [`    ${note}`])];
+  });
   return section('Expected:', why === undefined ? lines : [...lines, `  ${why}`]);
 }
 
@@ -98,24 +111,23 @@ function recoverySections(view: RecoveryView | null, file: string): Printout {
   return hasInstructions ? details('instructions', recoveryLines(view), outline) : outline;
 }
 
-/**
- * Formats a run. `file` is the name of the design, for the command that writes its runbook. `caveats` are its open
- * questions and errors, which a terminal gets before the search for a recovery.
- */
+/** Formats a run. `file` is the name of the design, for the command that writes its runbook. */
 export function runText(
   cluster: Cluster,
   run: Run,
   file: string,
-  caveats: Printout = [],
+  questions: readonly QuestionView[] = [],
   cite = withoutLines,
 ): Printout {
+  const verdict = simulationVerdict(cluster, run, questions);
+  const caveats = [...questionLines(questions), ...otherDoubtLines(verdict)];
   const recovery = (): RecoveryView | null => runToEnd(recoveryView(cluster, run));
   const assumptions = runAssumptions(cluster, run).map(({ text, page }) => `  ${text} See docs/${page}`);
   const inPipe = (): Printout => [
     run.input.scenario,
     ...eventLines(run, 0),
     '',
-    ...resultLines(cluster, run),
+    ...resultLines(verdict),
     ...outageSections(cluster, run),
     ...recoveryLines(recovery()),
     ...repeatedSection(run),
@@ -124,7 +136,7 @@ export function runText(
     ...caveats,
   ];
   const inTerminal = (): Printout => [
-    ...resultLines(cluster, run),
+    ...resultLines(verdict),
     ...describeLinks(settingLinks(settingsOfResult(runResult(cluster, run))), cite).map((line) => `  ${line}`),
     ...section('What happens:', [table(runAccount(cluster, run), { numbers: [0] })]),
     deferred(() => downtimeSection(cluster, run, cite)),

@@ -12,15 +12,13 @@ export function describeUntestedScenario(cluster: Cluster, run: Run): string | u
   if (found.kind === 'cut_off')
     return `The run reached its limit of ${run.bounded ? 'events' : 'time'} before the scenario ended.`;
   if (found.kind === 'faults') return describeWhyUntested(found.untested);
-  if (found.kind === 'guest_pool') return `The expectations only hold if pool ${found.pool.name} keeps working.`;
   const expectation = `“expect ${found.verdict.text}”`;
   if (found.kind === 'refused') return `${expectation} does not test “${found.action.text}”, which was refused.`;
   if (found.kind === 'too_early')
     return `${expectation} is checked before “${found.action.text}” can have an effect. Expect something of the time after that action.`;
   if (found.kind === 'lucky_vote')
     return `${expectation} fails if dynamic quorum takes the vote from ${found.node.name}. Windows chooses that node at random.`;
-  if (found.kind === 'may_not_start')
-    return `${expectation} only holds if all roles can start. ${found.warning.message}`;
+  if (found.kind === 'doubt') return `${expectation} may not hold, because ${found.doubt.summary}.`;
   return found.kind === 'no_services'
     ? `${expectation} cannot fail, because the design ${describeNoServices(cluster)}.`
     : `${expectation} cannot fail, because what it names never runs. Start it in the design or in the scenario.`;

@@ -8,8 +8,12 @@ import {
   partsOfPoints,
   singlePointsAmong,
   type SingleFault,
-  type SingleFaults,
+  type DesignFailures,
 } from '../../analysis/tolerance/single-faults';
+import { judgeSinglePoints } from '../../analysis/tolerance/verdict';
+import { findDoubts } from '../../analysis/verdict/doubts';
+import type { Result } from '../../analysis/verdict/evidence';
+import type { Mark } from '../../analysis/verdict/verdict';
 import { ids } from '../../diagram/ids';
 import { joinDetails } from '../../diagram/labels';
 import { textWidth } from '../../diagram/paint/text';
@@ -18,11 +22,13 @@ import type { Assumption } from '../../protocol/assumptions';
 import type { ListedQuestion, QuestionView } from '../../protocol/questions';
 import type { SideBarRow, VerdictRow } from '../../protocol/side-bar';
 import { present } from '../../util/arrays';
-import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
+import { formatCount, formatList, formatSome, paragraph, capitalised } from '../../util/text';
 import type { CapacitySummary } from '../capacity/verdict';
 import { describeScenarioQuestion } from '../questions/scenarios';
-import { firstQuestions, formatQuestionCount, withQuestions } from '../questions/verdict';
+import { firstQuestions, formatQuestionCount } from '../questions/verdict';
+import { pageWords } from '../stated-verdict';
 import { withReservation, type Brief, type Briefs, type DesignVerdict } from '../tolerance/design-verdict';
+import { verdictOnFailures } from '../tolerance/single-faults';
 import { describeParts, pluralOfKind } from '../tolerance/verdict';
 import { faultName } from '../verdict';
 import { describeWhyUntested } from '../assumptions';
@@ -37,11 +43,11 @@ const titles = {
 type VerdictName = keyof typeof titles;
 
 const marks = {
-  good: { tone: 'good', icon: 'pass' },
+  green: { tone: 'good', icon: 'pass' },
   info: { tone: 'info', icon: 'info' },
-  warning: { tone: 'warning', icon: 'warning' },
-  bad: { tone: 'bad', icon: 'error' },
-  open: { tone: 'off', icon: 'circle-large-outline' },
+  amber: { tone: 'warning', icon: 'warning' },
+  red: { tone: 'bad', icon: 'error' },
+  none: { tone: 'off', icon: 'circle-large-outline' },
   working: { tone: 'off', icon: 'loading~spin' },
 } as const;
 
@@ -99,7 +105,7 @@ export function checkingVerdict(row: VerdictRow): VerdictRow {
 
 /** `reason` is a sentence. */
 export function skippedVerdict(name: VerdictName, reason: string): VerdictRow {
-  return { ...verdictRow(name, 'open', [titles[name], 'not calculated']), detail: reason };
+  return { ...verdictRow(name, 'none', [titles[name], 'not calculated']), detail: reason };
 }
 
 /** Replaces all verdicts while the design cannot be simulated. */
@@ -107,14 +113,12 @@ export function blockedVerdict(problem: string): VerdictRow {
   return {
     key: 'tolerance',
     page: 'problems',
-    ...marks.bad,
+    ...marks.red,
     label: 'No verdicts',
     description: 'cannot be simulated',
     detail: problem,
   };
 }
-
-const verdictMarks = { green: 'good', amber: 'warning', red: 'bad', none: 'open' } as const;
 
 const maxQuestionRows = 5;
 
@@ -164,15 +168,30 @@ export function withAssumptionRows(
   });
 }
 
+export const doubtRowKey = 'doubt';
+
+/** The gravest doubt of a design has a row of its own, so that no verdict has to repeat it. */
+export function doubtRows(cluster: Cluster): readonly VerdictRow[] {
+  const [doubt, ...others] = findDoubts([cluster], {});
+  if (!doubt) return [];
+  const detail = paragraph(
+    doubt.text,
+    others.length > 0 && `The design has ${formatCount(others.length, 'other doubt')}.`,
+  );
+  const words = fittingWords([[capitalised(doubt.summary)], ['The verdicts are in doubt']]);
+  return [{ key: doubtRowKey, page: 'problems', ...marks.amber, ...words, detail }];
+}
+
 /** The row is narrow, so it has a brief form. The tooltip has all of the verdict. */
 export function designVerdictRow(
   name: VerdictName,
   verdict: DesignVerdict,
   questions: readonly ListedQuestion[] = [],
 ): VerdictRow {
-  const { mark, headline, sentence } = withQuestions(verdict, questions);
+  const { mark } = verdict;
+  const { headline, sentence } = pageWords(verdict);
   const briefs = mark === 'amber' ? withQuestionCount(name, verdict.briefs, questions) : verdict.briefs;
-  const row = { ...verdictRow(name, verdictMarks[mark], ...briefs), detail: `${headline}. ${sentence}`.trim() };
+  const row = { ...verdictRow(name, mark, ...briefs), detail: `${headline}. ${sentence}`.trim() };
   return withQuestionRows(row, questions);
 }
 
@@ -199,11 +218,12 @@ const maxPoints = 50;
 
 function singlePointsVerdict(
   cluster: Cluster,
-  { atRest, results, skipped }: SingleFaults,
-  verdict: DesignVerdict,
+  failures: DesignFailures,
   isAccepted: (fault: Fault) => boolean,
   questions: readonly QuestionView[],
 ): VerdictRow {
+  const { atRest, results, skipped } = failures;
+  const { mark } = judgeSinglePoints(cluster, failures, questions);
   const points = singlePointsAmong(cluster, results).toSorted(worstFirst);
   const untested = untestedFaultsIn(results);
   const gaps = [
@@ -217,7 +237,6 @@ function singlePointsVerdict(
   if (points.length > 0) {
     const label = formatCount(points.length, 'single point of failure', 'single points of failure');
     const names = formatSome(points.map(({ fault }) => `${faultName(fault)}${isAccepted(fault) ? ' (accepted)' : ''}`));
-    const mark = verdictMarks[verdict.mark === 'green' ? 'amber' : verdict.mark];
     const parts = partsOfPoints(cluster, results);
     const acceptance = points.every(({ fault }) => isAccepted(fault)) ? 'accepted' : '';
     const complete: Briefs = [[label, names], [label, acceptance], [label]];
@@ -232,46 +251,52 @@ function singlePointsVerdict(
     };
   }
   if (servicesOf(cluster).length === 0)
-    return verdictRow('singlePoints', 'open', [titles.singlePoints, 'no roles yet']);
+    return verdictRow('singlePoints', 'none', [titles.singlePoints, 'no roles yet']);
   if (detail !== undefined)
-    return { ...verdictRow('singlePoints', 'open', [titles.singlePoints, 'not all tested']), detail };
+    return { ...verdictRow('singlePoints', 'none', [titles.singlePoints, 'not all tested']), detail };
   const none = withQuestionCount('singlePoints', [['No single point of failure']], questions);
-  return verdictRow('singlePoints', questions.length > 0 ? 'warning' : 'good', ...none);
+  return verdictRow('singlePoints', mark, ...none);
 }
 
 /** Returns the verdicts on the design and on its single points of failure. */
 export function failureVerdicts(
   cluster: Cluster,
-  found: SingleFaults,
-  verdict: DesignVerdict,
+  found: DesignFailures,
   isAccepted: (fault: Fault) => boolean,
   questions: readonly QuestionView[] = [],
 ): readonly VerdictRow[] {
   return [
-    designVerdictRow('tolerance', verdict, questions),
-    singlePointsVerdict(cluster, found, verdict, isAccepted, questions),
+    designVerdictRow('tolerance', verdictOnFailures(cluster, found, questions), questions),
+    singlePointsVerdict(cluster, found, isAccepted, questions),
   ];
 }
 
-function describeCapacityState(state: CapacitySummary['state']): string {
-  if (state === 'failed') return 'is not enough';
-  return state === 'online' ? 'is enough' : 'has reservations';
-}
+const capacityAnswers: Readonly<Record<Result, string>> = {
+  broken: 'is not enough',
+  reservation: 'has reservations',
+  holds: 'is enough',
+  nothing_judged: 'is not calculated',
+};
 
-/** Shows the short answer of the capacity page. */
-export function capacityVerdict({ state, title, detail, questions = [] }: CapacitySummary): VerdictRow {
-  const answers: Briefs = [[title], [`Capacity ${describeCapacityState(state)}`]];
-  const briefs = state === 'failed' ? answers : withQuestionCount('capacity', answers, questions);
-  const row = { ...verdictRow('capacity', state === 'failed' ? 'bad' : 'info', ...briefs), detail };
-  if (questions.length > 0) {
-    const mark = state === 'failed' ? marks.bad : marks.warning;
-    return withQuestionRows({ ...row, ...mark }, questions);
-  }
-  return state === 'online' ? { ...row, icon: 'dashboard', tone: 'normal' } : row;
+/** Shows the short answer of the capacity page. A purchase is no warning, so only a doubt makes the row one. */
+export function capacityVerdict({
+  mark,
+  result,
+  doubts,
+  headline,
+  sentence,
+  questions = [],
+}: CapacitySummary): VerdictRow {
+  const answers: Briefs = [[headline], [`Capacity ${capacityAnswers[result]}`]];
+  const briefs = mark === 'red' ? answers : withQuestionCount('capacity', answers, questions);
+  const look = mark === 'red' || doubts.length > 0 ? mark : 'info';
+  const row = { ...verdictRow('capacity', look, ...briefs), detail: sentence };
+  return mark === 'green' ? { ...row, icon: 'dashboard', tone: 'normal' } : withQuestionRows(row, questions);
 }
 
 /** The result of a scenario. `failed` lists the expectations that did not hold, or the reason why it could not run. */
 export interface ScenarioOutcome {
+  readonly mark: Mark;
   readonly expectations: number;
   readonly failed: readonly string[];
   /** The headline of its run, unless that is green. */
@@ -283,22 +308,26 @@ export interface ScenarioOutcome {
   readonly isOutdated?: boolean;
 }
 
-/** Returns the mark and the words for a scenario; `undefined`: it has not run. */
-export function scenarioVerdict(outcome: ScenarioOutcome | undefined): Omit<SideBarRow, 'key' | 'label'> {
-  if (!outcome) return { ...marks.open, description: 'not run' };
-  if (outcome.isOutdated)
-    return { ...scenarioVerdict({ ...outcome, isOutdated: false }), ...marks.working, detail: fromBeforeEdit };
+function describeScenarioOutcome(
+  outcome: ScenarioOutcome,
+): Pick<SideBarRow, 'description' | 'detail'> & { icon?: string } {
   const { expectations, failed, remark, notTested, questions = [] } = outcome;
-  if (failed.length > 0) return { ...marks.bad, description: 'failed', detail: failed.join('\n') };
-  if (notTested !== undefined) return { ...marks.warning, description: 'not tested', detail: notTested };
+  if (failed.length > 0) return { description: 'failed', detail: failed.join('\n') };
+  if (notTested !== undefined) return { description: 'not tested', detail: notTested };
   if (questions.length > 0) {
     const description = [`passed, with ${formatQuestionCount(questions)}`, ...present(remark)].join(' · ');
-    return { ...marks.warning, description, detail: questions.map(describeScenarioQuestion).join('\n') };
+    return { description, detail: questions.map(describeScenarioQuestion).join('\n') };
   }
-  if (remark !== undefined) {
-    const description = `${expectations === 0 ? 'no expectations' : 'passed'} · ${remark}`;
-    return { ...marks.warning, description, detail: `${remark}.` };
-  }
-  if (expectations === 0) return { icon: 'beaker', tone: 'normal', description: 'no expectations' };
-  return { ...marks.good, description: '', detail: `Passed: ${formatCount(expectations, 'expectation')}.` };
+  if (remark !== undefined)
+    return { description: `${expectations === 0 ? 'no expectations' : 'passed'} · ${remark}`, detail: `${remark}.` };
+  if (expectations === 0) return { icon: 'beaker', description: 'no expectations' };
+  return { description: '', detail: `Passed: ${formatCount(expectations, 'expectation')}.` };
+}
+
+/** Returns the mark and the words for a scenario; `undefined`: it has not run. */
+export function scenarioVerdict(outcome: ScenarioOutcome | undefined): Omit<SideBarRow, 'key' | 'label'> {
+  if (!outcome) return { ...marks.none, description: 'not run' };
+  if (outcome.isOutdated)
+    return { ...scenarioVerdict({ ...outcome, isOutdated: false }), ...marks.working, detail: fromBeforeEdit };
+  return { ...marks[outcome.mark], ...describeScenarioOutcome(outcome) };
 }

@@ -40,6 +40,7 @@ function describePart({ kind, ms, missing, bytes, simulated }: DowntimePart, { f
     steps: 'the cluster recovers',
     repair: fault ? `${formatFailed(fault)} is ${option.method === 'backup' ? 'replaced' : 'repaired'}` : 'repair',
     retries: 'interruptions by the retries of a failed resource, until the repair',
+    between_outages: 'back for less than a minute at a time',
     node_boot: 'boot of the replaced nodes',
     restore: bytes && !missing ? `${formatBytes(bytes)} restored` : 'restore',
     start: 'start',

@@ -2,22 +2,20 @@
 import type { OpenQuestion } from '../../analysis/questions/question';
 import { alikeResults, type FigureName, figureNames, largestOf, type SomeResults } from '../../analysis/targets/misses';
 import type { TargetsVerdict, UnjudgedResult } from '../../analysis/targets/targets';
+import { targetsWithDoubts } from '../../analysis/targets/verdict';
 import { formatFigure, formatHolders, targetOf } from '../../analysis/targets/wording';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { Assumption } from '../../protocol/assumptions';
-import type { VerdictView } from '../../protocol/pages';
 import type { QuestionView } from '../../protocol/questions';
 import type { FactQuestion, TargetCase } from '../../protocol/targets';
 import { groupBy } from '../../util/arrays';
 import { formatList } from '../../util/text';
-import { withQuestions } from '../questions/verdict';
 import { questionViews } from '../questions/view';
-import { withIgnoredValues } from '../tolerance/design-verdict';
-import { verdictView } from '../tolerance/verdict';
+import type { DesignVerdict } from '../tolerance/design-verdict';
 import { caseOf } from './case';
 import { factQuestions } from './offers';
-import { assumptionsBesideRequirements, verdictOnTargets, describeRequirements, statusWith } from './verdict';
+import { assumptionsBesideRequirements, verdictOnTargets, describeRequirements } from './verdict';
 
 /** A downtime or a loss of data, beside its target. */
 export interface TargetCell {
@@ -44,7 +42,7 @@ interface TargetSection {
 }
 
 export interface TargetsView {
-  readonly verdict: VerdictView;
+  readonly verdict: DesignVerdict;
   readonly questions?: readonly QuestionView[];
   readonly facts: readonly FactQuestion[];
   readonly sections: readonly TargetSection[];
@@ -77,7 +75,7 @@ function cellOf(results: SomeResults, figure: FigureName): TargetCell {
   };
 }
 
-function rowOf(cluster: Cluster, results: SomeResults, errors: readonly string[]): TargetRow {
+function rowOf(cluster: Cluster, results: SomeResults): TargetRow {
   const [slowest, losing] = [largestOf(results, 'downtime'), largestOf(results, 'dataLoss')];
   const [loss, shownLoss] = [losing.dataLoss.option.dataLoss, slowest.downtime.option.dataLoss];
   const isLossShown =
@@ -91,7 +89,7 @@ function rowOf(cluster: Cluster, results: SomeResults, errors: readonly string[]
   return {
     label: formatHolders(results.map(({ holder }) => holder)),
     tier: slowest.tier.name,
-    status: statusWith(slowest.status, errors),
+    status: slowest.status,
     downtime: cellOf(results, 'downtime'),
     dataLoss: cellOf(results, 'dataLoss'),
     cases: slowest.downtime.status === slowest.status ? cases : cases.toReversed(),
@@ -124,26 +122,23 @@ function resultsByRow({ results }: TargetsVerdict): readonly SomeResults[] {
   });
 }
 
-/** `errors`: sentences about those of the design. */
 export function targetsView(
   cluster: Cluster,
-  found: TargetsVerdict,
-  errors: readonly string[] = [],
+  simulated: TargetsVerdict,
   questions: readonly OpenQuestion[] = [],
 ): TargetsView {
+  const found = targetsWithDoubts(cluster, simulated);
   const facts = factQuestions(cluster, found);
   const views = questionViews(cluster, questions);
   return {
-    verdict: verdictView(
-      withQuestions(withIgnoredValues(cluster, verdictOnTargets(found, errors)), [...views, ...facts]),
-    ),
+    verdict: verdictOnTargets(cluster, simulated, [...views, ...facts]),
     questions: views,
     facts,
     sections: [...groupBy(resultsByRow(found), ([{ scope }]) => scope)].map(([scope, rows]) => ({
       title: scopeTitles[scope],
       remark: found.kinds[scope].length > 0 ? `the worst ${formatList(found.kinds[scope], 'or')}` : '',
       rows: [
-        ...rows.map((row) => rowOf(cluster, row, errors)),
+        ...rows.map((row) => rowOf(cluster, row)),
         ...found.notJudged.filter((result) => result.scope === scope).map((result) => unjudgedRowOf(cluster, result)),
       ],
     })),

@@ -1,11 +1,11 @@
 /** The results of targets as text, for a terminal and a report. */
 import { withoutLines, type Cite } from '../../analysis/failures/settings';
 import type { TargetCase } from '../../protocol/targets';
-import { paragraph } from '../../util/text';
 import { assumptionLines } from '../assumptions';
-import { answer, listItems, markOfState, section, table, variants, type Printout } from '../printout';
+import { listItems, section, table, variants, type Printout } from '../printout';
 import { questionLines } from '../questions/verdict';
 import { describeLinks } from '../settings';
+import { verdictLines, otherDoubtLines } from '../stated-verdict';
 import type { TargetCell, TargetRow, TargetsView } from './table';
 
 export const targetColumns = ['Name', 'Tier', 'Downtime', 'RTO', 'Data loss up to', 'RPO', 'Result'];
@@ -36,12 +36,8 @@ export function targetsText(
   { verdict, questions = [], facts, sections, requires, assumptions }: TargetsView,
   cite = withoutLines,
 ): Printout {
-  const mark = markOfState(verdict.state);
   return [
-    variants(
-      () => [answer(mark, paragraph(`${verdict.title}.`, verdict.detail))],
-      () => [answer(mark, `${verdict.title}.`), verdict.detail],
-    ),
+    ...verdictLines(verdict),
     ...questionLines([...questions, ...facts]),
     ...sections.flatMap(({ title, remark, rows }) =>
       section(`${title}${remark && ` (${remark})`}:`, [
@@ -50,6 +46,7 @@ export function targetsText(
       ]),
     ),
     ...section('What these times require:', listItems(requires)),
+    ...otherDoubtLines(verdict),
     ...assumptionLines(assumptions),
   ];
 }

@@ -1,19 +1,19 @@
 /** The verdict on the targets of a design, and what it assumes. */
-import { isFatal, isUntested } from '../../analysis/failures/outcome';
+import type { Fault } from '../../analysis/failures/faults';
 import { formatFailed } from '../../analysis/failures/wording';
-import { type TargetStatus, worstStatus } from '../../analysis/recovery/option';
+import { isMissed, type TargetStatus } from '../../analysis/recovery/option';
 import { decidingFigure, inheritedMisses, missingFactsOf } from '../../analysis/targets/misses';
 import type { TargetResult, TargetsVerdict } from '../../analysis/targets/targets';
 import {
-  describeStatus,
-  describeFailure,
-  describeMissing,
-  formatHolderCount,
-  formatHolders,
-} from '../../analysis/targets/wording';
-import type { DesignFailures } from '../../analysis/tolerance/single-faults';
-import { isDesignError } from '../../checks/check';
-import type { Finding } from '../../language/declaration';
+  targetsWithDoubts,
+  judgeTargets,
+  targetsLead,
+  judgeDesign,
+  type DesignAnswers,
+} from '../../analysis/targets/verdict';
+import { describeStatus, describeMissing, formatHolderCount, formatHolders } from '../../analysis/targets/wording';
+import { testedInDesign } from '../../analysis/tolerance/verdict';
+import type { AskedQuestion } from '../../analysis/verdict/evidence';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf } from '../../model/copies';
 import { formatDuration, formatRoundedUp } from '../../model/duration';
@@ -23,34 +23,45 @@ import { reactionTimeOf, type TierHolder } from '../../model/tiers';
 import { hasDevices } from '../../model/ties';
 import type { Assumption } from '../../protocol/assumptions';
 import { distinct, groupBy, present } from '../../util/arrays';
-import { capitalised, formatCount, formatList, formatSome, paragraph } from '../../util/text';
+import { capitalised, formatList, formatSome, paragraph } from '../../util/text';
 import { assumed, assumedOwners, designAssumptions, neededWithoutSite, shown } from '../assumptions';
 import { fittingHeadline } from '../headline-length';
 import { destinationName } from '../recovery/copies';
 import { namesWithVerb } from '../recovery/instruction';
-import { withIgnoredValues, type DesignVerdict } from '../tolerance/design-verdict';
-import { verdictOnFailures } from '../tolerance/single-faults';
-
-const marks = { unrecoverable: 'red', missed: 'red', unknown: 'amber', met: 'green' } as const;
+import { describeTested, formatAlternatives, type DesignVerdict, type DesignWords } from '../tolerance/design-verdict';
 
 function holdersOf(results: readonly TargetResult[]): readonly TierHolder[] {
   return distinct(results.map(({ holder }) => holder));
 }
 
-/** Names the failure only if it is the worst for all of them. */
-function describeFailures(results: readonly TargetResult[]): string {
-  const [only, other] = distinct(
-    results.map((result) => describeFailure(result[decidingFigure(result)], result.scope)),
+function decidingFaults(results: readonly TargetResult[]): readonly (Fault | undefined)[] {
+  return distinct(results.map((result) => result[decidingFigure(result)].fault));
+}
+
+/** Returns the failures of one kind after each of which all results are as bad as they get; none if their worst differ. */
+function faultsOfHeadline({ missesByFault }: TargetsVerdict, worst: readonly TargetResult[]): readonly Fault[] {
+  const deciding = decidingFaults(worst);
+  const isAsBad = (misses: ReadonlyMap<TierHolder, TargetStatus>): boolean =>
+    worst.every(({ holder, status }) => misses.get(holder) === status);
+  const alike = [...missesByFault].flatMap(([fault, misses]) =>
+    fault.kind === deciding[0]?.kind && isAsBad(misses) ? fault : [],
   );
-  if (other === undefined) return only ?? '';
-  if (results.every(({ scope }) => scope === 'disaster')) return 'in a disaster';
-  return results.every(({ scope }) => scope === 'component') ? 'if a component fails' : '';
+  return deciding.every((fault) => fault && alike.includes(fault)) ? alike : [];
+}
+
+function describeFailures(found: TargetsVerdict, worst: readonly TargetResult[]): string {
+  const areDisasters = worst.every(({ scope }) => scope === 'disaster');
+  const faults = faultsOfHeadline(found, worst);
+  if (faults.length > 0) return `if ${formatAlternatives(faults, found.faults)} ${areDisasters ? 'is lost' : 'fails'}`;
+  if (decidingFaults(worst).every((fault) => !fault)) return 'even without a failure';
+  if (areDisasters) return 'in a disaster';
+  return worst.every(({ scope }) => scope === 'component') ? 'if a component fails' : '';
 }
 
 /** The rows only show the worst failure of each. What is missed without any failure is missed after all of them. */
-function describeFurtherMisses({ missedAfter }: TargetsVerdict, worst: readonly TargetResult[]): string {
-  const shown = new Set(worst.map((result) => result[decidingFigure(result)].fault));
-  const further = distinct(missedAfter.filter((fault) => !shown.has(fault)).map(formatFailed));
+function describeFurtherMisses(found: TargetsVerdict, worst: readonly TargetResult[]): string {
+  const shown = new Set([...decidingFaults(worst), ...faultsOfHeadline(found, worst)]);
+  const further = distinct(found.missedAfter.filter((fault) => !shown.has(fault)).map(formatFailed));
   return further.length > 0 && !shown.has(undefined)
     ? `Targets are also missed if ${formatSome(further, 3, 'or')} fails.`
     : '';
@@ -136,49 +147,30 @@ export function describeRequirements(
   ];
 }
 
-/** Nothing is known to be met while the design has errors, because the cluster may not work as simulated. */
-export function statusWith(status: TargetStatus, errors: readonly string[]): TargetStatus {
-  return status === 'met' && errors.length > 0 ? 'unknown' : status;
-}
-
-/** Returns the verdict on the targets alone. `errors`: sentences about those of the design. */
-export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[] = []): DesignVerdict {
-  const { results } = found;
-  const [status, simulated] = [statusWith(found.status, errors), worstStatus(results.map((result) => result.status))];
-  const worst = results.filter((result) => result.status === simulated);
+function describeTargets(cluster: Cluster, simulated: TargetsVerdict): DesignWords {
+  const found = targetsWithDoubts(cluster, simulated);
+  const { results, status } = found;
+  const worst = results.filter((result) => result.status === status);
   const holders = holdersOf(worst);
-  const mark = marks[status];
-  const condition = status === 'met' && found.mayNotStart && 'if all roles can start';
-  const verb = paragraph(describeStatus(status, holders.length), condition);
-  const ofDesign = paragraph(describeStatus(mark === 'red' ? 'missed' : status, 1), condition);
-  const failure = mark === 'red' && describeFailures(worst);
+  const missed = isMissed(status);
+  const verb = describeStatus(status, holders.length);
+  const ofDesign = describeStatus(missed ? 'missed' : status, 1);
+  const failure = missed && describeFailures(found, worst);
   const [named, counted] = [formatHolders(holders), formatHolderCount(holders)];
   const [full, who] = [paragraph(named, verb, failure), holders.length > 3 ? counted : named];
   const label = capitalised(ofDesign);
-  const shortLabel = condition ? capitalised(describeStatus('unknown', 1)) : label;
   const [missing] = status === 'unknown' ? missingFactsOf(worst) : [];
-  const others = results.filter((result) => result.status !== simulated);
+  const others = results.filter((result) => result.status !== status);
   const unjudged = [...found.notJudged.map(({ holder }) => holder), ...found.withoutTarget];
   const hidesUnknown =
-    mark === 'red' && worst.some(({ downtime, dataLoss }) => [downtime.status, dataLoss.status].includes('unknown'));
-  const areOthersMet =
-    !hidesUnknown && others.length > 0 && others.every((result) => statusWith(result.status, errors) === 'met');
+    missed && worst.some(({ downtime, dataLoss }) => [downtime.status, dataLoss.status].includes('unknown'));
+  const areOthersMet = !hidesUnknown && others.length > 0 && others.every((result) => result.status === 'met');
+  const unlessMissed = status === 'unknown' ? `${ofDesign} for ${who}` : ofDesign;
   return {
-    mark: condition ? 'amber' : mark,
     headline: fittingHeadline(full, paragraph(counted, verb, failure), paragraph(counted, verb)),
-    predicate: {
-      red: `does not meet its targets: ${paragraph(who, verb, failure)}`,
-      amber: `${ofDesign} for ${who}`,
-      green: ofDesign,
-    }[mark],
-    briefs: [
-      [label, paragraph('for', named, failure)],
-      [label, `for ${named}`],
-      [label, `for ${counted}`],
-      [shortLabel],
-    ],
+    predicate: missed ? `does not meet its targets: ${paragraph(who, verb, failure)}` : unlessMissed,
+    briefs: [[label, paragraph('for', named, failure)], [label, `for ${named}`], [label, `for ${counted}`], [label]],
     sentence: paragraph(
-      ...errors,
       ...describeInheritedTargets(found),
       missing && describeMissing(missing),
       describeFurtherMisses(found, worst),
@@ -188,44 +180,38 @@ export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[
       unjudged.length > 0 && `Without a tier, and not judged: ${formatHolders(unjudged)}.`,
       describeNotCounted(found),
     ),
+    saidDoubts: status === 'unknown' ? ['not_tested'] : [],
   };
 }
 
-/** Returns a sentence if a design has errors outside its scenarios. */
-export function describeDesignErrors(findings: readonly Finding[]): readonly string[] {
-  const { length } = findings.filter(isDesignError);
-  return length > 0 ? [`The design has ${formatCount(length, 'error')}, so it may not work as simulated.`] : [];
-}
-
-/** Checks whether the verdict on the targets is the headline, rather than `tolerance`, the verdict on the failures. */
-export function targetsLead(targets: DesignVerdict, tolerance: DesignVerdict, failures: DesignFailures): boolean {
-  const losesNode = failures.results.some(
-    (result) => result.fault.kind === 'node' && (isFatal(result) || isUntested(result)),
-  );
-  return targets.mark === 'red' || (tolerance.mark !== 'red' && !tolerance.hasUntestedRequirement && !losesNode);
-}
-
-/** Returns the verdict that a design with tiers leads with. It is only green if the design also survives its nodes. */
-export function leadingVerdict(
+/** Returns the verdict on the targets alone. */
+export function verdictOnTargets(
   cluster: Cluster,
-  failures: DesignFailures,
-  found: TargetsVerdict | undefined,
-  errors: readonly string[],
+  found: TargetsVerdict,
+  questions: readonly AskedQuestion[] = [],
 ): DesignVerdict {
-  const tolerance = verdictOnFailures(cluster, failures);
+  return { ...judgeTargets(cluster, found, questions), ...describeTargets(cluster, found) };
+}
+
+function describeDesign(cluster: Cluster, { failures, targets: found }: DesignAnswers): DesignWords {
+  const tolerance = describeTested(cluster, testedInDesign(cluster, failures));
   if (!found) return tolerance;
-  const targets = verdictOnTargets(found, errors);
-  if (targetsLead(targets, tolerance, failures)) return withIgnoredValues(cluster, targets);
+  const targets = describeTargets(cluster, found);
+  if (targetsLead(cluster, failures, found)) return targets;
   const [[label]] = targets.briefs;
-  const joint = targets.mark === 'green' ? 'but' : 'and';
-  const rest = `${joint} ${tolerance.predicate}`;
+  const areMet = targetsWithDoubts(cluster, found).status === 'met';
+  const rest = `${areMet ? 'but' : 'and'} ${tolerance.predicate}`;
   return {
     ...tolerance,
-    mark: tolerance.mark === 'red' ? 'red' : 'amber',
     headline: fittingHeadline(`${label}, ${rest}`, tolerance.headline),
     predicate: `${targets.predicate}, ${rest}`,
-    briefs: targets.mark === 'green' ? [[label, 'but see below']] : targets.briefs,
+    briefs: areMet ? [[label, 'but see below']] : targets.briefs,
   };
+}
+
+/** Returns the verdict on a whole design. One with tiers leads with its targets. */
+export function leadingVerdict(cluster: Cluster, answers: DesignAnswers): DesignVerdict {
+  return { ...judgeDesign(cluster, answers), ...describeDesign(cluster, answers) };
 }
 
 function settable(text: string, attribute: string, kind: string, name: string): Assumption {

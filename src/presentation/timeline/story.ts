@@ -1,13 +1,14 @@
 /** The account of a run: its title, and its phases with their labels, times and sentences. */
 
-import { runResult, untestedSteps, type Mark, type RunResult } from '../../analysis/result/result';
+import { runResult, untestedSteps, type RunResult } from '../../analysis/result/result';
+import type { Mark } from '../../analysis/verdict/verdict';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { PhaseView } from '../../protocol/timeline';
 import { eventOf, type Run, type TraceEvent } from '../../run/trace';
 import { countOf, formatSome, paragraph } from '../../util/text';
 import { fitsHeadline } from '../headline-length';
-import { describeResult } from '../result/headline';
+import { statedResult } from '../result/headline';
 import { describeAction, describeActionList, describeRefused, verbOf } from './actions';
 import type { Fact, FactKind } from './fact';
 import { describeFacts } from './fact-words';
@@ -31,7 +32,7 @@ export function describeActions(cluster: Cluster, run: Run): string {
   const actions = run.events.filter(({ kind }) => kind === 'action');
   const [failure, ...others] = actions.filter((action) => !result.recoverySteps.includes(action));
   const isRecovered = failure && failure === actions[0] && others.length === 0 && actions.length > 1;
-  return isRecovered && result.mark !== 'red' && result.affected.length > 0
+  return isRecovered && !result.staysDown && result.affected.length > 0
     ? `${describeAll([failure], result)}, and is recovered`
     : describeAll(actions, result);
 }
@@ -166,12 +167,17 @@ function joinSentences(sentences: readonly string[]): string {
   return paragraph(...sentences.map((sentence) => `${sentence}.`));
 }
 
-const statesOfMarks: Readonly<Record<Mark, string>> = { green: 'online', amber: 'warning', red: 'failed' };
+const statesOfMarks: Readonly<Record<Mark, string>> = {
+  green: 'online',
+  amber: 'warning',
+  red: 'failed',
+  none: 'warning',
+};
 
 /** The last phase shows the result of the whole run in place of its facts. */
 function describeLastPhase(context: Context): PhaseWords {
   const { cluster, run, phase } = context;
-  const { mark, label, headline, sentence } = describeResult(cluster, run);
+  const { mark, label, headline, sentence } = statedResult(cluster, run);
   const words = { state: statesOfMarks[mark], headline, sentence };
   const when = formatTimeOfPhase(context, phase.stop);
   if (phase.kind === 'action') return { ...words, label: labelOfActions(context)[0], when };

@@ -1,5 +1,5 @@
 /** Why a failure in a table is not green, in a few words. The result of its run has the details. */
-import type { Concern } from '../../analysis/result/mark';
+import type { Concern } from '../../analysis/result/concerns';
 
 export const concernRemarks: Readonly<Record<Concern, string>> = {
   data_loss: 'may lose data',
@@ -8,11 +8,9 @@ export const concernRemarks: Readonly<Record<Concern, string>> = {
   untested: 'not all tested',
   failed_move: 'move fails',
   beside_machines: 'service stops',
-  without_host: 'VM lacks a host',
   down_at_start: 'late first start',
   cut_short: 'run incomplete',
   failed_expectation: 'not as expected',
   lucky_vote: 'only by chance',
   exceeded_rto: 'above RTO',
-  ignored_value: 'value ignored',
 };

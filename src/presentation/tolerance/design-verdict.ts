@@ -1,12 +1,6 @@
-/** The one verdict on a design. Pages, side bar, commands and the report show it, and add no judgement of their own. */
+/** The words of the verdict on the failures of a design. Pages, side bar, commands and the report all show these. */
 import { elementsFailedBy, type Fault, faultsKey } from '../../analysis/failures/faults';
-import {
-  type Outcome,
-  longestInterruption,
-  needingRepair,
-  worstOutcome,
-  type UntestedFaults,
-} from '../../analysis/failures/outcome';
+import { type Outcome, longestInterruption, needingRepair, worstOutcome } from '../../analysis/failures/outcome';
 import { servicesWithoutHost, servicesOf, type Service } from '../../analysis/failures/services';
 import {
   describeServices,
@@ -19,40 +13,27 @@ import {
   outcomeHeadline,
   headlineSettings,
 } from '../../analysis/failures/wording';
-import type { ApplicationLoss } from '../../analysis/tolerance/application-losses';
-import { undeclaredKinds, isRequired } from '../../analysis/tolerance/required';
+import { undeclaredKinds } from '../../analysis/tolerance/required';
 import { partsAmong } from '../../analysis/tolerance/single-faults';
-import { ignoredValues } from '../../checks/ignored-values';
-import { startWarnings } from '../../checks/start-warnings';
+import {
+  survivedKinds,
+  requiredAmong,
+  canTestFailures,
+  judgeFailures,
+  type TestedFailures,
+} from '../../analysis/tolerance/verdict';
+import type { AskedQuestion } from '../../analysis/verdict/evidence';
+import type { Verdict } from '../../analysis/verdict/verdict';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { elementKinds, locationKinds, type FaultKind } from '../../model/kinds';
 import { mustSurvive } from '../../model/must-survive';
-import type { Setting } from '../../run/causes';
 import { distinct, unique } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, paragraph, formatSome } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
 import { describeNoServices } from '../no-services';
+import type { VerdictWords } from '../stated-verdict';
 import { describeUnprotected } from '../verdict';
-import { describeUntestedApplications } from '../without-host';
-
-/** What was simulated, and its results. */
-export interface TestedFailures {
-  /** Each of them has failed alone. */
-  readonly faults: readonly Fault[];
-  /** They have also failed together, up to this number. */
-  readonly failures: number;
-  /** Whether they fail one after another. */
-  readonly ordered?: boolean;
-  /** Those that are not survived, beginning with that of the design at rest. */
-  readonly fatal: readonly Outcome[];
-  /** The outcomes of all of them, if these are known. */
-  readonly outcomes?: readonly Outcome[] | undefined;
-  readonly untested: readonly Pick<UntestedFaults, 'faults'>[];
-  /** Services that the design leaves down with their own node. */
-  readonly unprotected: readonly Service[];
-  readonly applicationLosses?: readonly ApplicationLoss[];
-}
 
 /** The words of a narrow row: `Survives any one node` and `but not SAN`. */
 export type Brief = readonly [label: string, rest?: string];
@@ -60,28 +41,19 @@ export type Brief = readonly [label: string, rest?: string];
 /** From the fullest wording to the shortest. None may promise more than the verdict. */
 export type Briefs = readonly [Brief, ...Brief[]];
 
-export interface DesignVerdict {
-  /**
-   * Red: it does not survive `tolerates` or `must_survive`. Amber: only the loss of something else keeps a service
-   * down, one is not protected, or a required failure is not tested. None: there is nothing to judge.
-   */
-  readonly mark: 'green' | 'amber' | 'red' | 'none';
-  /** `Survives any one node, but not the loss of SAN`, or `Survives any one node. The loss of London needs an administrator` */
-  readonly headline: string;
-  /** The verdict at full length, as it follows the name of the cluster: `survives any one node, but …`. */
+/** The headline is `Survives any one node, but not the loss of SAN`, or `Survives any one node. The loss of London needs an administrator`. */
+export interface DesignWords extends VerdictWords {
+  /** The headline at full length, as it follows the name of the cluster: `survives any one node, but …`. */
   readonly predicate: string;
   /** The side bar shows the first that fits. */
   readonly briefs: Briefs;
-  /** What follows the headline. */
-  readonly sentence: string;
   /** `any one node or site`; undefined if nothing is survived. */
   readonly survived?: string | undefined;
   /** `the loss of SAN`; undefined if no failure keeps a service down. */
   readonly notSurvived?: string;
-  /** The settings that the sentence blames. */
-  readonly settings?: readonly Setting[];
-  readonly hasUntestedRequirement?: true;
 }
+
+export type DesignVerdict = Verdict & DesignWords;
 
 /** More elements are counted. */
 const maxNamed = 3;
@@ -95,7 +67,7 @@ function isOfNodes({ faults }: Outcome): boolean {
 }
 
 /** Returns `SAN or site North`, `any of the 3 nodes`, `5 of 64 nodes` or `site North or 3 other elements`. */
-function formatAlternatives(faults: readonly Fault[], all: readonly Fault[], name = formatFailed): string {
+export function formatAlternatives(faults: readonly Fault[], all: readonly Fault[], name = formatFailed): string {
   const places = faults.filter(({ kind }) => isLocation(kind));
   const links = faults.filter(({ kind }) => kind === 'link');
   const others = faults.filter(({ kind }) => !isLocation(kind) && kind !== 'link');
@@ -111,12 +83,13 @@ function formatAlternatives(faults: readonly Fault[], all: readonly Fault[], nam
 }
 
 /** Names the largest failures of which every one is survived. Beside nodes, these are sites and racks with nodes, and `must_survive`. */
-function describeSurvived(cluster: Cluster, { faults, failures, fatal, untested }: TestedFailures): string | undefined {
+function describeSurvived(cluster: Cluster, tested: TestedFailures): string | undefined {
+  const { faults, failures, fatal, untested } = tested;
   const open = [...fatal, ...untested].map((one) => one.faults);
   const kinds = distinct(faults.map(({ kind }) => kind));
   const atOnce = open.reduce((min, { length }) => Math.min(min, length - 1), Math.min(failures, faults.length));
   if (atOnce > 1) return formatAny(kinds, atOnce);
-  const sound = kinds.filter((kind) => !open.some((set) => set.length === 1 && set[0]?.kind === kind));
+  const sound = survivedKinds(tested);
   const hasNodes = (kind: FaultKind): boolean =>
     elementsFailedBy(
       cluster,
@@ -196,25 +169,23 @@ function describeLongest({ outcomes }: TestedFailures): string {
 }
 
 /** `shorter`: headlines for a predicate that is too long for one. */
-function verdict(
-  mark: DesignVerdict['mark'],
+function words(
   predicate: string,
   clauses: readonly string[],
-  { shorter = [], ...more }: Partial<DesignVerdict> & { readonly shorter?: readonly string[] } = {},
-): DesignVerdict {
+  { shorter = [], ...more }: Partial<DesignWords> & { readonly shorter?: readonly string[] } = {},
+): DesignWords {
   const headline = fittingHeadline(capitalised(predicate), ...shorter);
   const text = clauses.filter((clause) => clause !== '').join('; ');
-  return { mark, headline, predicate, briefs: [[headline]], sentence: text && `${text}.`, ...more };
+  return { headline, predicate, briefs: [[headline]], sentence: text && `${text}.`, ...more };
 }
 
 /** `others` names failures that are not required. It may be left out, because the next row lists them. */
-function survivalBriefs(cluster: Cluster, survived: string, unprotected: readonly Service[], others = ''): Briefs {
+function survivalBriefs(survived: string, unprotected: readonly Service[], others = ''): Briefs {
   const label = `Survives ${survived}`;
   if (unprotected.length > 0) {
     const counted = formatServiceCount(unprotected, 'VM');
     return [[label, `except for ${counted}`], [describeState('unprotected', counted, unprotected.length)]];
   }
-  if (startWarnings(cluster).length > 0) return [[label, others], ['Survives if all roles can start']];
   return [[label, others], [label], ['Survives the required failures']];
 }
 
@@ -231,10 +202,10 @@ export function withReservation(briefs: Briefs, reservation: string, last: Brief
   return [extend(first), ...others.map(extend), last];
 }
 
-function verdictOnServices(cluster: Cluster, tested: TestedFailures): DesignVerdict {
+function describeFailures(cluster: Cluster, tested: TestedFailures): DesignWords {
   const { faults: all, ordered, fatal, unprotected } = tested;
   if (cluster.nodes.all.length === 0)
-    return verdict(cluster.virtualMachines.all.length > 0 ? 'red' : 'none', 'has no nodes', ['Add node blocks'], {
+    return words('has no nodes', ['Add node blocks'], {
       briefs: [['No nodes yet']],
     });
   const atRest = fatal.find((one) => one.faults.length === 0);
@@ -242,32 +213,30 @@ function verdictOnServices(cluster: Cluster, tested: TestedFailures): DesignVerd
     const down = describeServices('atRest', atRest.down, maxNamed);
     const headline = fittingHeadline(down, describeServices('atRest', atRest.down));
     const label = `${formatServiceCount(atRest.down, 'VM')} cannot run`;
-    return verdict('red', `is not fully online: ${down}`, [outcomeHeadline(atRest)], {
+    return words(`is not fully online: ${down}`, [outcomeHeadline(atRest)], {
       headline,
       briefs: [[label, formatServiceNames(atRest.down)], [label]],
       settings: headlineSettings(atRest),
     });
   }
   if (servicesOf(cluster).length === 0 && servicesWithoutHost(cluster).length > 0 && fatal.length === 0)
-    return verdict('amber', `${describeNoServices(cluster)}, so nothing is protected`, [], {
+    return words(`${describeNoServices(cluster)}, so nothing is protected`, [], {
       briefs: [['Nothing is protected']],
     });
   if (servicesOf(cluster).length === 0 && fatal.length === 0)
-    return verdict('none', 'runs no virtual machine or role, so it has nothing to lose', [], {
+    return words('runs no virtual machine or role, so it has nothing to lose', [], {
       briefs: [['No roles yet']],
     });
-  const failures = describeSurvived(cluster, tested);
-  const condition = failures && startWarnings(cluster).length > 0 ? ' if all roles can start' : '';
-  const survived = failures && failures + condition;
+  const survived = describeSurvived(cluster, tested);
   const ofNodes = fatal.filter((one) => isOfNodes(one) && one.faults.length <= Math.max(1, cluster.tolerates));
-  const ofRequired = fatal.filter(({ faults }) => isRequired(cluster, faults));
+  const ofRequired = requiredAmong(cluster, tested, fatal);
   const isMissed = ofRequired.length > 0;
   const named = namedAmong(cluster, [ofNodes, ofRequired].find(({ length }) => length > 0) ?? fatal);
   const worst = worstOutcome(named);
   const except = unprotected.length > 0 ? `except for ${formatServiceCount(unprotected, 'VM')}` : '';
   if (!worst) {
     if (survived === undefined)
-      return verdict('none', 'has failures that cannot be tested', ['No other failure keeps a role down'], {
+      return words('has failures that cannot be tested', ['No other failure keeps a role down'], {
         briefs: [['Failures cannot be tested']],
       });
     const predicate = `survives ${survived}${describeUnprotected(unprotected, 'VM')}`;
@@ -275,9 +244,9 @@ function verdictOnServices(cluster: Cluster, tested: TestedFailures): DesignVerd
       `Survives ${survived}${except && `, but ${describeServices('unprotected', unprotected)}`}`,
       paragraph(`Survives ${survived}`, except),
     ];
-    return verdict(except || condition ? 'amber' : 'green', predicate, [describeLongest(tested)], {
+    return words(predicate, [describeLongest(tested)], {
       survived,
-      briefs: survivalBriefs(cluster, survived, unprotected),
+      briefs: survivalBriefs(survived, unprotected),
       shorter,
     });
   }
@@ -291,11 +260,10 @@ function verdictOnServices(cluster: Cluster, tested: TestedFailures): DesignVerd
   ];
   const losses = shortLosses(worst, distinct([...named, ...singlesAmong(cluster, fatal)]).length, ordered);
   const denials = losses.map((loss) => `Does not survive ${loss}`);
-  const mark = isMissed ? 'red' : 'amber';
   const survivesOne = !ofNodes.some((one) => one.faults.length === 1);
-  if (!survivesOne || mark === 'red' || survived === undefined) {
+  if (!survivesOne || isMissed || survived === undefined) {
     const label = 'Does not survive';
-    return verdict(mark, `does not survive ${notSurvived}`, clauses, {
+    return words(`does not survive ${notSurvived}`, clauses, {
       notSurvived,
       briefs: [
         [label, notSurvived],
@@ -322,116 +290,104 @@ function verdictOnServices(cluster: Cluster, tested: TestedFailures): DesignVerd
     ? [`, but not ${losses[0]}`, ...(named.length > 1 ? [`, but not ${counted}`] : [])]
     : [`. ${describeState('administrator', counted, named.length)}`];
   const shorter = [...ends.map((end) => lead + end), ...denials];
-  return verdict(mark, predicate, clauses, {
+  return words(predicate, clauses, {
     survived,
     notSurvived,
     settings: headlineSettings(worst),
     shorter,
-    briefs: survivalBriefs(cluster, survived, unprotected, rest),
+    briefs: survivalBriefs(survived, unprotected, rest),
   });
 }
 
 const untestedRequirement: Brief = ['Not tested', 'a required failure'];
 
-/** A required failure that is not tested is the headline, unless another one is not survived. */
-function verdictOnRequirements(cluster: Cluster, tested: TestedFailures): DesignVerdict {
-  const found = verdictOnServices(cluster, tested);
-  if (found.mark === 'red' || cluster.nodes.all.length === 0 || servicesOf(cluster).length === 0) return found;
+/** Returns the words for the required failures that are not tested; undefined if there are none. */
+function describeUntested(cluster: Cluster, tested: TestedFailures, found: DesignWords): DesignWords | undefined {
+  if (!canTestFailures(cluster)) return undefined;
   const { survived, notSurvived } = found;
   const clauses = notSurvived ? [`It does not survive ${notSurvived}`] : [];
-  const common = { survived, ...(notSurvived && { notSurvived }), hasUntestedRequirement: true } as const;
-  const undeclared = formatList(undeclaredKinds(cluster), 'or');
+  const common = { survived, ...(notSurvived && { notSurvived }), saidDoubts: ['not_tested'] } as const;
+  const undeclared = formatList(undeclaredKinds(cluster, tested.askedKinds), 'or');
   if (undeclared !== '') {
     const briefs: Briefs = [['Not tested', `no ${undeclared} is declared`], untestedRequirement];
-    return verdict('amber', `must survive any one ${undeclared}, but declares none`, clauses, { ...common, briefs });
+    return words(`must survive any one ${undeclared}, but declares none`, clauses, { ...common, briefs });
   }
-  const open = tested.untested.filter(({ faults }) => isRequired(cluster, faults));
-  if (open.length === 0) return found;
+  const open = requiredAmong(cluster, tested, tested.untested);
+  if (open.length === 0) return undefined;
   const singles = open.filter(({ faults }) => faults.length === 1);
   const loss = `the loss of ${formatLost(singles.length > 0 ? singles : open.slice(0, 1), tested.faults)}`;
   const shorter = [`Must survive ${formatCount(open.length, 'failure that is', 'failures that are')} not tested`];
-  return verdict('amber', `must survive ${loss}, which is not tested`, clauses, {
+  return words(`must survive ${loss}, which is not tested`, clauses, {
     ...common,
     shorter,
     briefs: [['Not tested', loss], untestedRequirement],
   });
 }
 
-/** Returns `Shop stays down after the loss of site North`, and two shorter forms; nothing if no application does. */
-export function describeApplicationLosses({
-  applicationLosses = [],
-  faults,
-  ordered,
-}: Pick<TestedFailures, 'applicationLosses' | 'faults' | 'ordered'>): readonly string[] {
-  const names = distinct(applicationLosses.map(({ name }) => name));
-  if (names.length === 0) return [];
+type ApplicationLosses = Pick<TestedFailures, 'applicationLosses' | 'faults' | 'ordered'>;
+
+function lossOfApplications({ applicationLosses = [], faults, ordered }: ApplicationLosses): string {
   const sets = unique(applicationLosses, (loss) => faultsKey(loss.faults));
   const singles = sets.filter((loss) => loss.faults.length === 1);
-  const loss = formatLost(singles.length > 0 ? singles : sets.slice(0, 1), faults, ordered);
+  return `the loss of ${formatLost(singles.length > 0 ? singles : sets.slice(0, 1), faults, ordered)}`;
+}
+
+/** Returns `Shop stays down after the loss of site North`, and two shorter forms; nothing if no application does. */
+export function describeApplicationLosses(tested: ApplicationLosses): readonly string[] {
+  const { applicationLosses = [] } = tested;
+  const names = distinct(applicationLosses.map(({ name }) => name));
+  if (names.length === 0) return [];
+  const sets = distinct(applicationLosses.map(({ faults }) => faultsKey(faults)));
   const possibly = `${formatSome(names, 2)} can stay down`;
   const areAlike = applicationLosses.length === names.length * sets.length;
   const state = areAlike ? describeState('down', formatSome(names, 2), names.length) : possibly;
-  return [`${state} after the loss of ${loss}`, possibly, `${formatCount(names.length, 'application')} can stay down`];
+  const counted = `${formatCount(names.length, 'application')} can stay down`;
+  return [`${state} after ${lossOfApplications(tested)}`, possibly, counted];
 }
 
-/** An application that stays down or is not tested makes the verdict amber. */
-function verdictWithApplications(cluster: Cluster, tested: TestedFailures): DesignVerdict {
-  const ofServices = verdictOnRequirements(cluster, tested);
-  const { mark, headline, predicate, briefs } = ofServices;
+/** Adds the applications that stay down although the roles survive. */
+function withApplications(cluster: Cluster, tested: TestedFailures, ofServices: DesignWords): DesignWords {
+  const { applicationLosses: all = [] } = tested;
+  const required = requiredAmong(cluster, tested, all);
+  const applicationLosses = required.length > 0 ? required : all;
+  const [full, named = '', counted = ''] = describeApplicationLosses({ ...tested, applicationLosses });
+  if (full === undefined) return ofServices;
+  const { headline, predicate, briefs, survived, notSurvived, sentence } = ofServices;
   const [[label]] = briefs;
-  const losses = describeApplicationLosses(tested);
-  const [full, named = '', counted = ''] = losses.length > 0 ? losses : describeUntestedApplications(cluster);
-  if (full === undefined || mark === 'red' || mark === 'none') return ofServices;
-  const joint = mark === 'green' ? ', but ' : '. ';
+  const isClean = survived !== undefined && notSurvived === undefined && tested.unprotected.length === 0;
+  const joint = isClean ? ', but ' : '. ';
   const whole = [headline + joint + full, headline + joint + named] as const;
   const fitting = fittingHeadline(...whole, `${label}, but ${named}`, `${label}, but ${counted}`);
-  const { notSurvived, sentence } = ofServices;
-  const isLossLeftOut = notSurvived !== undefined && !whole.includes(fitting);
+  const isLossLeftOut = notSurvived !== undefined && (required.length > 0 || !whole.includes(fitting));
+  const lead = {
+    headline: fittingHeadline(full, named, counted),
+    predicate: `does not survive ${lossOfApplications({ ...tested, applicationLosses })}: ${named}`,
+  };
   return {
     ...ofServices,
-    mark: 'amber',
-    headline: fitting,
-    sentence: isLossLeftOut ? `It does not survive ${notSurvived}.` : sentence,
-    predicate: predicate + joint + full,
+    ...(required.length > 0 ? lead : { headline: fitting, predicate: predicate + joint + full }),
+    sentence: isLossLeftOut ? `It does not survive ${notSurvived}${required.length > 0 ? ' either' : ''}.` : sentence,
     briefs: [[named], [counted]],
   };
 }
 
-/** Returns `'boot_time = 8m' is ignored`. */
-export function formatIgnoredValues([first = '', ...others]: readonly string[]): string {
-  const verb = others.length > 0 ? `and ${formatCount(others.length, 'other value')} are` : 'is';
-  return `'${first}' ${verb} ignored`;
-}
-
-/** Names the ignored values of a design; undefined if every stated value counts. */
-export function describeIgnoredValues(cluster: Cluster): string | undefined {
-  const texts = ignoredValues(cluster).map(({ text }) => text);
-  return texts.length > 0 ? formatIgnoredValues(texts) : undefined;
-}
-
-/** A verdict is not green while a stated value is ignored, and names that value. */
-export function withIgnoredValues(cluster: Cluster, found: DesignVerdict): DesignVerdict {
-  const named = describeIgnoredValues(cluster);
-  if (named === undefined) return found;
-  const { mark, headline, predicate } = found;
-  const sentence = paragraph(`${named}.`, found.sentence);
-  if (mark === 'red' || mark === 'none') return { ...found, sentence };
-  const joint = mark === 'green' ? ', but ' : '. ';
-  const full = headline + joint + named;
-  const count = ignoredValues(cluster).length;
-  const counted = `${formatCount(count, 'value is', 'values are')} ignored`;
-  const fitting = fittingHeadline(full, headline + joint + counted, headline);
-  return {
-    ...found,
-    mark: 'amber',
-    headline: fitting,
-    predicate: predicate + joint + named,
-    briefs: withReservation(found.briefs, `${formatCount(count, 'value')} ignored`, [counted]),
-    sentence: fitting === full ? found.sentence : sentence,
-  };
+/** The gravest leads: a required failure that is not survived, then one that is not tested. */
+export function describeTested(cluster: Cluster, tested: TestedFailures): DesignWords {
+  const ofServices = describeFailures(cluster, tested);
+  if (requiredAmong(cluster, tested, tested.fatal).length > 0) return ofServices;
+  return withApplications(cluster, tested, describeUntested(cluster, tested, ofServices) ?? ofServices);
 }
 
 /** Returns the verdict on the failures that were simulated. */
-export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignVerdict {
-  return withIgnoredValues(cluster, verdictWithApplications(cluster, tested));
+export function designVerdict(
+  cluster: Cluster,
+  tested: TestedFailures,
+  questions: readonly AskedQuestion[] = [],
+): DesignVerdict {
+  return { ...judgeFailures(cluster, tested, questions), ...describeTested(cluster, tested) };
+}
+
+/** Returns a verdict whose headline begins with the name of what it is about, as commands and reports say it. */
+export function namedVerdict(name: string, verdict: DesignVerdict): DesignVerdict {
+  return { ...verdict, headline: `${name} ${verdict.predicate}` };
 }

@@ -5,13 +5,12 @@ import {
   isAnyApplicationDown,
   type ApplicationCase,
   allDown,
-  isFatal,
   untestedFaultsIn,
   worstFirst,
   worstOutcome,
   type Outcome,
 } from '../../analysis/failures/outcome';
-import { exemptServices, servicesOf } from '../../analysis/failures/services';
+import { servicesOf } from '../../analysis/failures/services';
 import {
   describeApplications,
   afterSettling,
@@ -20,8 +19,7 @@ import {
   outcomeRow,
 } from '../../analysis/failures/wording';
 import { triedLocationKinds } from '../../analysis/questions/survival';
-import { markOf, type Concern } from '../../analysis/result/mark';
-import { applicationLossesIn } from '../../analysis/tolerance/application-losses';
+import type { Concern } from '../../analysis/result/concerns';
 import { concernsOfSubject } from '../../analysis/tolerance/concerns';
 import { untestedNodeSets } from '../../analysis/tolerance/required';
 import {
@@ -30,12 +28,15 @@ import {
   type SingleFault,
   type SingleFaults,
 } from '../../analysis/tolerance/single-faults';
+import { testedInDesign } from '../../analysis/tolerance/verdict';
+import { gravestResult, type AskedQuestion } from '../../analysis/verdict/evidence';
+import { markOfRow, type Mark } from '../../analysis/verdict/verdict';
 import type { Cluster } from '../../model/cluster';
 import { quorumSetup } from '../../model/quorum';
 import type { Assumption } from '../../protocol/assumptions';
 import type { SingleFaultRow } from '../../protocol/overview';
 import type { ChoiceOutcome } from '../../protocol/simulation';
-import { distinct, groupBy, present } from '../../util/arrays';
+import { distinct, groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { designAssumptions, redundantData, skippedKinds, untestedFailures, describeWhyUntested } from '../assumptions';
 import { describeMissingRto } from '../result/rto';
@@ -47,17 +48,13 @@ import { pluralOfKind } from './verdict';
 /** More faults of one kind with the same outcome share a row. */
 const maxRowsAlike = 4;
 
-/** Returns the verdict on a design. */
-export function verdictOnFailures(cluster: Cluster, { atRest, results, notTolerated }: DesignFailures): DesignVerdict {
-  return designVerdict(cluster, {
-    faults: results.map(({ fault }) => fault),
-    failures: 1,
-    fatal: [atRest, ...results, ...present(notTolerated)].filter(isFatal),
-    outcomes: results,
-    untested: [...untestedFaultsIn(results), ...untestedNodeSets(cluster)],
-    unprotected: exemptServices(cluster),
-    applicationLosses: results.flatMap(applicationLossesIn),
-  });
+/** Returns the verdict on the failures of a design. */
+export function verdictOnFailures(
+  cluster: Cluster,
+  failures: DesignFailures,
+  questions: readonly AskedQuestion[] = [],
+): DesignVerdict {
+  return designVerdict(cluster, testedInDesign(cluster, failures), questions);
 }
 
 /** Says which kinds are not simulated because of their number. */
@@ -154,8 +151,11 @@ function detailOf({ untested, notTested, isAfterSettling, lostAsWritten, exceede
   );
 }
 
-function markOfFault(result: SingleFault): SingleFaultRow['mark'] {
-  return markOf(levelOf(result) === 'staysDown', result.concerns);
+function markOfFault(cluster: Cluster, result: SingleFault, hasReservation = false): Mark {
+  return markOfRow(
+    cluster,
+    gravestResult(levelOf(result) === 'staysDown', hasReservation || result.concerns.length > 0),
+  );
 }
 
 function rowOf(cluster: Cluster, alike: readonly [SingleFault, ...SingleFault[]], total: number): SingleFaultRow {
@@ -178,7 +178,7 @@ function rowOf(cluster: Cluster, alike: readonly [SingleFault, ...SingleFault[]]
     outcome: levelOf(worst),
     text: isSame ? text : `${text} (worst: ${fault.name})${rest}`,
     needsAdministrator: worst.recovery !== undefined,
-    mark: markOfFault(worst),
+    mark: markOfFault(cluster, worst),
     detail: detailOf(worst),
     action: actions.map((one) => formatAction(isAsWritten ? { ...one, time_ms: 0 } : one)).join(),
   };
@@ -213,8 +213,7 @@ export function outcomesByAction(cluster: Cluster, { results }: SingleFaults): R
   const outcomes = new Map<string, ChoiceOutcome>();
   for (const [rank, result] of results.toSorted(gravestFirst).entries()) {
     const { fault } = result;
-    const ownMark = markOfFault(result);
-    const mark = ownMark === 'green' && result.stillDown.length > 0 ? 'amber' : ownMark;
+    const mark = markOfFault(cluster, result, result.stillDown.length > 0);
     const outcome = { text: describeResultAlone(result, total), mark, rank };
     outcomes.set(faultAction(fault, 0).text, outcome);
     const isWitness = fault.kind === 'disk' && fault.key === witnessDisk;
@@ -296,7 +295,7 @@ function rowsOfApplication(cluster: Cluster, results: readonly SingleFault[], na
         outage_ms === Infinity ? 'staysDown' : !isTested ? 'notTested' : outage_ms > 0 ? 'interrupted' : 'keepsRunning',
       text,
       needsAdministrator,
-      mark: markOf(outage_ms === Infinity, concernsOfApplication(alike[0], name)),
+      mark: markOfRow(cluster, gravestResult(outage_ms === Infinity, concernsOfApplication(alike[0], name).length > 0)),
       detail: untested && !isTested ? describeWhyUntested(untested) : '',
       action: actions.map(formatAction).join(),
     };

@@ -1,38 +1,43 @@
 /** The result of `hacluster verify` as text: the verdict first, then the counterexamples. */
 import { withoutLines } from '../../analysis/failures/settings';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
+import { describeServices } from '../../analysis/failures/wording';
 import type { MoveTest } from '../../analysis/moves/moves';
 import { triesRestarts } from '../../analysis/questions/other-owners';
 import { triedLocationKinds } from '../../analysis/questions/survival';
+import {
+  testedInVerification,
+  judgeVerification,
+  canTestFailures,
+  type VerifiedFailures,
+} from '../../analysis/tolerance/verdict';
 import type { Verification } from '../../analysis/tolerance/verify';
 import { isCabledNetwork, possibleFaults } from '../../analysis/failures/faults';
-import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { faultKinds, type FaultKind } from '../../model/kinds';
 import { machinesOf } from '../../model/owners';
 import type { Assumption } from '../../protocol/assumptions';
 import type { QuestionView } from '../../protocol/questions';
 import { distinct } from '../../util/arrays';
-import { formatCount, formatList, formatNumber } from '../../util/text';
+import { formatCount, formatNumber, paragraph } from '../../util/text';
 import {
   assumed,
   assumptionLines,
-  describeErrors,
   describeFirstOwners,
   designAssumptions,
   loadBalancing,
   redundantData,
   sameProcessors,
-  undeclaredFailures,
   untestedFailures,
 } from '../assumptions';
 import { formatTolerated } from '../capacity/sentences';
 import { moveFailureTexts } from '../moves';
-import { answer, section, withoutExtraEmptyLines, variants, type Printout } from '../printout';
-import { questionLines, withQuestions } from '../questions/verdict';
+import { section, withoutExtraEmptyLines, variants, type Printout } from '../printout';
+import { questionLines } from '../questions/verdict';
+import { verdictLines, otherDoubtLines, type VerdictWords, type StatedVerdict } from '../stated-verdict';
 import { describeUncountedMemory, describeUnprotected } from '../verdict';
 import { describeRest, maxShown, separateEntries, sharedEntries } from './counterexamples';
-import { designVerdict, describeApplicationLosses, type DesignVerdict, type TestedFailures } from './design-verdict';
+import { describeApplicationLosses, describeTested, type DesignVerdict } from './design-verdict';
 import { formatFailureSets } from './verdict';
 
 function moveLines(moves: readonly MoveTest[]): Printout {
@@ -46,46 +51,43 @@ function moveLines(moves: readonly MoveTest[]): Printout {
   ];
 }
 
-function testedIn(cluster: Cluster, verification: Verification): TestedFailures {
-  const { ordered, kinds, counterexamples, untested, unprotected, applicationLosses } = verification;
-  const failures = verification.combinesOnlyNodes ? 1 : verification.failures;
-  const faults = possibleFaults(cluster, kinds);
-  return { faults, failures, ordered, fatal: counterexamples, untested, unprotected, applicationLosses };
+/** What `verify` has found, with the words of its questions. */
+export interface ShownVerification extends VerifiedFailures {
+  readonly questions: readonly QuestionView[];
 }
 
-export function verificationVerdict(
-  cluster: Cluster,
-  verification: Verification,
-  questions: readonly QuestionView[],
-): DesignVerdict {
-  return withQuestions(designVerdict(cluster, testedIn(cluster, verification)), questions);
+export function verificationVerdict(cluster: Cluster, verified: VerifiedFailures): DesignVerdict {
+  const tested = testedInVerification(cluster, verified.verification);
+  return { ...judgeVerification(cluster, verified), ...describeTested(cluster, tested) };
 }
 
-/** The answer comes first, so an output that ends with status 1 never begins with what is survived. */
-function verdictLines(
-  { cluster, services }: FailureSimulator,
-  verification: Verification,
-  questions: readonly QuestionView[],
-): Printout {
-  const { checked, failures, kinds, unprotected } = verification;
-  const verdict = verificationVerdict(cluster, verification, questions);
-  const { mark, predicate, survived, notSurvived } = verdict;
-  if (notSurvived !== undefined) {
-    const rest =
-      survived === undefined ? [] : [`It does survive ${survived}${describeUnprotected(unprotected, 'VM')}.`];
-    const [applications] = describeApplicationLosses(testedIn(cluster, verification));
-    return [
-      answer('red', `${cluster.name} does not survive ${notSurvived}.`),
-      ...rest,
-      ...(applications ? [`${applications}.`] : []),
-    ];
+function describeVerification(cluster: Cluster, verified: VerifiedFailures, verdict: DesignVerdict): VerdictWords {
+  const { verification, moves = [] } = verified;
+  const { counterexamples, failures, unprotected, applicationLosses } = verification;
+  const { predicate, survived, notSurvived } = verdict;
+  const failedMoves = moves.filter(({ why }) => why !== undefined).length;
+  if (failedMoves > 0 && counterexamples.length === 0) {
+    const headline = `${formatNumber(failedMoves)} of ${formatCount(moves.length, 'move')} in ${cluster.name} ${failedMoves === 1 ? 'fails' : 'fail'}`;
+    return { headline, sentence: `${cluster.name} ${predicate}.` };
   }
-  if (mark !== 'red' && !verdict.hasUntestedRequirement && services.length > 0) {
-    if (failures === 0)
-      return [answer('amber', 'No failures were simulated. Use --failures 1 to simulate each single failure.')];
-    if (checked === 0) return [answer('amber', `The design has no ${formatList(kinds, 'or')} that can fail.`)];
-  }
-  return [answer(mark, `${cluster.name} ${predicate}.`), ...(cluster.nodes.all.length === 0 ? [verdict.sentence] : [])];
+  if (failures === 0 && verdict.saidDoubts === undefined && counterexamples.length === 0 && canTestFailures(cluster))
+    return { headline: 'No failures were simulated', sentence: 'Use --failures 1 to simulate each single failure.' };
+  const headline = `${cluster.name} ${predicate}`;
+  if (counterexamples.length === 0 && applicationLosses.length > 0)
+    return {
+      headline,
+      sentence: unprotected.length > 0 ? `${describeServices('unprotected', unprotected, maxShown)}.` : '',
+    };
+  if (notSurvived === undefined) return { headline, sentence: cluster.nodes.all.length === 0 ? verdict.sentence : '' };
+  const [applications] = describeApplicationLosses(testedInVerification(cluster, verification));
+  const ofSurvived = survived && `It does survive ${survived}${describeUnprotected(unprotected, 'VM')}.`;
+  return { headline, sentence: paragraph(ofSurvived, applications && `${applications}.`) };
+}
+
+/** Returns the verdict in the words of the command. One that fails never begins with what is survived. */
+export function verifyVerdict(cluster: Cluster, verified: VerifiedFailures): StatedVerdict {
+  const verdict = verificationVerdict(cluster, verified);
+  return { ...verdict, ...describeVerification(cluster, verified, verdict) };
 }
 
 /** The editor tests every kind, so its verdict can name failures that this one has not tried. */
@@ -117,24 +119,21 @@ export function verificationAssumptions(
     ...(isBlamedOnBalancer ? [loadBalancing] : []),
     ...describeUncountedMemory(cluster, questions).map(assumed),
     ...untestedFailures(untested),
-    ...(hasTriedFailures(verification) ? undeclaredFailures(cluster, kinds) : []),
   ];
 }
 
-/** A collected cluster has its own answer, and no file that could be simulated. */
+/** A collected cluster has its own verdict, and no file that could be simulated. */
 interface CollectedText {
-  readonly answer: Printout;
+  readonly health: Printout;
   readonly assumptions: readonly Assumption[];
 }
 
-/** Formats a verification. The `source` of a design is its file, for the commands that show the counterexamples; `findings` are those of its checks. */
+/** Formats a verification. The `source` of a design is its file, for the commands that show the counterexamples. */
 export function verificationText(
   simulator: FailureSimulator,
-  verification: Verification,
-  moves: readonly MoveTest[] | undefined,
+  { verification, moves, questions }: ShownVerification,
+  verdict: StatedVerdict,
   source: string | CollectedText,
-  findings: readonly Finding[] = [],
-  questions: readonly QuestionView[] = [],
   cite = withoutLines,
 ): Printout {
   const { cluster } = simulator;
@@ -143,8 +142,8 @@ export function verificationText(
   const collected = typeof source === 'string' ? undefined : source;
   const listing = { simulator, ordered, file };
   const lead = withoutExtraEmptyLines([
-    ...(collected?.answer ?? verdictLines(simulator, verification, questions)),
-    ...describeErrors(findings),
+    ...verdictLines(verdict),
+    ...(collected?.health ?? []),
     ...questionLines(questions),
   ]);
   const belowHeading = (entries: Printout): Printout => [...lead, ...section('What stays down:', entries)];
@@ -154,20 +153,18 @@ export function verificationText(
   };
   const withCauses = variants(() => belowHeading(separateEntries(listing, counterexamples)), inTerminal);
   const isChecked = hasTriedFailures(verification);
-  const failedMoves = (moves ?? []).filter(({ why }) => why !== undefined).length;
-  const ofMoves = `${formatNumber(failedMoves)} of ${formatCount(moves?.length ?? 0, 'move')} in ${cluster.name} ${failedMoves === 1 ? 'fails' : 'fail'}.`;
   const sets = verification.combinesOnlyNodes
     ? `${formatCount(checked, 'way')} to lose ${formatTolerated(verification)}`
     : formatFailureSets(checked, failures, possibleFaults(cluster, kinds), ordered);
   const share = inconclusive > 0 ? `${formatNumber(checked - inconclusive)} of ` : '';
   const start = triesRestarts(cluster, failures) ? '' : `, starting from ${describeFirstOwners(cluster)}`;
-  const sum = `Checked ${share}${sets}${start}: ${formatNumber(survived)} survived.`;
+  const losesApplication = verification.applicationLosses.length > 0;
+  const sum = `Checked ${share}${sets}${start}${losesApplication ? '' : `: ${formatNumber(survived)} survived`}.`;
   const lines = withoutExtraEmptyLines([
-    ...(failedMoves > 0 && counterexamples.length === 0 ? [answer('red', ofMoves)] : []),
     ...(counterexamples.length > 0 ? [withCauses] : lead),
     ...(collected || counterexamples.length + questions.length > 0 ? [''] : []),
     ...(isChecked ? [sum] : []),
-    ...(isChecked && counterexamples.length === 0 && verification.unprotected.length > 0
+    ...(isChecked && verdict.passes && verification.unprotected.length > 0
       ? ['What is not protected can stay down without failing this check.']
       : []),
     ...(isChecked ? leftOutLines(cluster, kinds) : []),
@@ -181,5 +178,5 @@ export function verificationText(
     ...sameProcessors(cluster.nodes.all, distinct(moves?.map(({ group }) => group) ?? []).flatMap(machinesOf)),
     ...verificationAssumptions(simulator, verification, questions),
   ];
-  return [...lines, ...assumptionLines(assumptions)];
+  return [...lines, ...otherDoubtLines(verdict), ...assumptionLines(assumptions)];
 }

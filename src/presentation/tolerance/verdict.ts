@@ -1,13 +1,10 @@
-/** Phrases about failures that several verdicts share, and a verdict as the head of a page shows it. */
+/** Phrases about failures that several verdicts share. */
 import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
 import type { Cluster } from '../../model/cluster';
 import { elementKinds } from '../../model/kinds';
 import { providerKey } from '../../model/needs/storage';
-import type { VerdictView } from '../../protocol/pages';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatCount, formatList } from '../../util/text';
-import { settingLinks } from '../settings';
-import type { DesignVerdict } from './design-verdict';
 
 /** Returns the plural of a kind of fault. */
 export function pluralOfKind(kind: Fault['kind']): string {
@@ -34,16 +31,4 @@ export function formatFailureSets(count: number, failures: number, faults: reado
       ? formatCount(count, 'single failure')
       : `${formatCount(count, ordered ? 'sequence' : 'combination')} of up to ${failures} failures`;
   return `${sets} of ${formatList(kinds)}`;
-}
-
-const states = { green: 'online', amber: 'pending', red: 'failed', none: 'offline' } as const;
-
-/** Returns a verdict as the head of a page shows it. */
-export function verdictView({ mark, headline, sentence, settings = [] }: DesignVerdict): VerdictView {
-  return {
-    state: states[mark],
-    title: headline,
-    detail: sentence,
-    ...(settings.length > 0 && { links: settingLinks(settings) }),
-  };
 }

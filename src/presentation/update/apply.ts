@@ -4,7 +4,9 @@ import { buysHardware } from '../../analysis/capacity/options';
 import { sizeCluster } from '../../analysis/capacity/sizing';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
+import { isMissed } from '../../analysis/recovery/option';
 import { targetsOfDesign } from '../../analysis/targets/misses';
+import { judgeUpdate } from '../../analysis/targets/verdict';
 import { designFailures } from '../../analysis/tolerance/single-faults';
 import { checkDesign } from '../../checks/check';
 import { blocksSimulation } from '../../checks/codes';
@@ -14,7 +16,7 @@ import { placedEdits } from '../../checks/edits/placed-edits';
 import { joinedEdits } from '../../checks/edits/properties/attributes';
 import { machineId } from '../../diagram/ids';
 import { assumedTargets } from '../../interchange/import/inventory/targets';
-import type { Edit, Finding } from '../../language/declaration';
+import { isSamePlace, type Edit, type Finding } from '../../language/declaration';
 import { writeDuration } from '../../language/schema/units';
 import { writeString } from '../../language/tokens';
 import type { Design } from '../../model/design';
@@ -27,7 +29,8 @@ import { formatCount, formatList, formatSome, paragraph } from '../../util/text'
 import { describeNeed } from '../capacity/verdict';
 import { changeCells } from '../machine-table/changes';
 import { DesignDraft } from '../machine-table/draft';
-import { verdictOnTargets, describeDesignErrors, leadingVerdict, statusWith } from '../targets/verdict';
+import { verdictView } from '../stated-verdict';
+import { leadingVerdict } from '../targets/verdict';
 import { verdictOnFailures } from '../tolerance/single-faults';
 import { joinApplications, leaveApplications } from './applications';
 import type { Difference } from './difference';
@@ -164,31 +167,24 @@ export function* verdictAfterUpdate({
   const simulator = new FailureSimulator(design.cluster);
   const failures = yield* designFailures(simulator);
   const added = addedFindings(before, findings);
-  const hasNewError = added[0]?.severity === 'error';
-  const errors = hasNewError ? [] : describeDesignErrors(findings);
   const targets = yield* targetsOfDesign(simulator);
-  const judged = targets && { ...targets, status: statusWith(targets.status, describeDesignErrors(findings)) };
-  const verdict = leadingVerdict(design.cluster, failures, judged, []);
+  const shortage = yield* describeShortage(design);
+  const answers = { failures, targets };
+  const verdict = leadingVerdict(design.cluster, answers);
   // Targets that were missed before must not hide that the design no longer survives a node.
-  const isMissed = targets !== undefined && verdictOnTargets(targets, []).mark === 'red';
-  const tolerance = isMissed && `It ${verdictOnFailures(design.cluster, failures).predicate}.`;
+  const missesTargets = targets !== undefined && isMissed(targets.status);
+  const tolerance = missesTargets && `It ${verdictOnFailures(design.cluster, failures).predicate}.`;
   const counts = [...groupBy(added, ({ severity }) => severity)].map(([severity, { length }]) =>
     formatCount(length, `new ${severity}`),
   );
   const [title, other] = added.length > 0 ? [`has ${formatList(counts)}`, verdict.predicate] : [verdict.predicate];
-  const reason = added[0]?.message ?? (verdict.mark !== 'green' && !isMissed && verdict.sentence);
-  const shortage = yield* describeShortage(design);
-  const isGood = verdict.mark === 'green' && shortage === '' && errors.length + added.length === 0;
-  return {
-    state: verdict.mark === 'red' || hasNewError ? 'failed' : isGood ? 'online' : 'pending',
-    title: `Afterwards the design ${title}`,
-    detail: paragraph(
-      reason,
-      other && `It ${other}.`,
-      verdict.mark === 'red' && tolerance,
-      ...errors,
-      shortage,
-      removed,
-    ),
-  };
+  const reason = added[0]?.message ?? (verdict.result !== 'holds' && !missesTargets && verdict.sentence);
+  const judged = judgeUpdate(design.cluster, answers, added, shortage !== '');
+  const isSaidAsDoubt = added[0] && isSamePlace(judged.doubts[0]?.places?.[0], added[0].place);
+  return verdictView({
+    ...judged,
+    saidDoubts: verdict.saidDoubts ?? [],
+    headline: `Afterwards the design ${title}`,
+    sentence: paragraph(!isSaidAsDoubt && reason, other && `It ${other}.`, tolerance, shortage, removed),
+  });
 }

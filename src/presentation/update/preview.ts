@@ -1,7 +1,10 @@
 /** Words the differences between a list of virtual machines and a design, for the page and for a terminal. */
 
+import { gravestResult } from '../../analysis/verdict/evidence';
+import { markOfRow } from '../../analysis/verdict/verdict';
 import { spreadOverPlaces } from '../../checks/edits/new-machines';
 import { keyOf } from '../../interchange/import/inventory/targets';
+import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { MachineList, UpdateChange, UpdatePreview, UpdateSection } from '../../protocol/update';
 import { distinct, groupBy, unique } from '../../util/arrays';
@@ -258,6 +261,7 @@ export function presentUpdate(
 
 /** Returns the preview for a terminal. With `isSelected`, each change has a box. */
 export function updateLines(
+  cluster: Cluster,
   { headline, sentence, changes, gaps, notes }: UpdatePreview,
   isSelected?: (change: UpdateChange) => boolean,
 ): Printout {
@@ -282,7 +286,7 @@ export function updateLines(
     problem: 'Cannot be applied',
   };
   return [
-    answer(changes.length + gaps.length === 0 ? 'green' : 'amber', `${headline}.`),
+    answer(markOfRow(cluster, gravestResult(false, changes.length + gaps.length > 0)), `${headline}.`),
     sentence,
     ...Object.entries(sections).flatMap(([key, title]) => {
       const own = changes.filter((change) => change.section === key);

@@ -19,6 +19,7 @@ import {
   type RateRefusal,
   type TypedRate,
 } from '../../protocol/availability';
+import type { PageVerdictView } from '../../protocol/pages';
 import { distinct } from '../../util/arrays';
 import { memoizeSlices } from '../../util/memoize';
 import { placedEdits, plannedFiles } from '../lsp/edits';
@@ -27,7 +28,7 @@ import type { ServerContext } from '../requests';
 /** With more elements that have an `mtbf`, their pairs can take minutes. */
 const maxRated = 100;
 
-const tooManyElements = {
+const tooManyElements: PageVerdictView = {
   state: 'information',
   title: 'Too many elements for an estimate here',
   detail: 'Their combinations take minutes to simulate. Run hacluster availability on the command line.',

@@ -2,7 +2,13 @@
 
 import { movableGroups } from '../../analysis/moves/moves';
 import type { ClusterNode, Group } from '../../model/elements';
-import { moveResultLetter, moveDetails, emptyMoveTable, type FinishedMoveRows } from '../../presentation/moves';
+import {
+  moveResultLetter,
+  moveDetails,
+  emptyMoveTable,
+  verdictOnMoves,
+  type FinishedMoveRows,
+} from '../../presentation/moves';
 import {
   movesOutdatedNotification,
   moveDetailsRequest,
@@ -41,6 +47,7 @@ export function serveMoves(context: ServerContext): void {
     const send = (rows: readonly string[], state: MovesTriedParams['state']): void => {
       const first = results.rows.length;
       for (const row of rows) results.rows.push(row);
+      if (state === 'done') progress = { ...progress, verdict: verdictOnMoves(analysis.design.cluster, progress) };
       requests.notify(movesTriedNotification, { id, first, rows, progress, state });
     };
     const onProgress = (parts: readonly FinishedMoveRows[]): void => {

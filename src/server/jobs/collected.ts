@@ -14,6 +14,7 @@ import { gravestCardOf } from '../../presentation/grid/page';
 import { gridView } from '../../presentation/grid/view';
 import { describeQuestion, firstQuestions } from '../../presentation/questions/verdict';
 import { questionViews } from '../../presentation/questions/view';
+import { verdictView } from '../../presentation/stated-verdict';
 import { verificationAssumptions } from '../../presentation/tolerance/text';
 import type { CardView } from '../../protocol/failures';
 import type { CellAddress } from '../../protocol/grid';
@@ -31,7 +32,7 @@ export function* verifyCollected(
     if (withoutMemory.length > 0)
       return {
         ...known,
-        verdict: collectedVerdict(collected, undefined, [], Date.now()),
+        verdict: verdictView(collectedVerdict(collected, undefined, Date.now())),
         grid: null,
         card: null,
         questions: [],
@@ -46,7 +47,7 @@ export function* verifyCollected(
     const ofGrid = hasLostCell ? [shown(assumed('The grid counts no backups: they are not in the file.'))] : [];
     return {
       ...known,
-      verdict: collectedVerdict(collected, verification, questions, Date.now()),
+      verdict: verdictView(collectedVerdict(collected, { verification, questions }, Date.now())),
       grid,
       card: (yield* gravestCardOf(cells, grid)) ?? null,
       questions: firstQuestions(questions).map(describeQuestion),

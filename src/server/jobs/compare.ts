@@ -1,5 +1,6 @@
 /** Compares a design with a real cluster or another design, and builds the content of the page *Compare*. */
 
+import { withDoubtedTargets } from '../../analysis/changes/verdict';
 import { type Service, servicesOf } from '../../analysis/failures/services';
 import { describeOutage } from '../../analysis/failures/wording';
 import type { Progress } from '../../analysis/progress';
@@ -33,20 +34,15 @@ import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { readDesign, type Design } from '../../model/design';
 import { includesOf } from '../../model/includes';
-import { comparisonAssumptions, describeOtherHealth, formatUnknown } from '../../presentation/collected';
-import {
-  describeCauses,
-  describeConsequence,
-  importNames,
-  kindText,
-  mayDiffer,
-  withUnit,
-  type SideNames,
-} from '../../presentation/compare';
+import { comparisonAssumptions, describeOtherHealth } from '../../presentation/collected';
+import { importNames, kindText, mayDiffer, withUnit, type SideNames } from '../../presentation/compare';
 import { atStart, designNames, designsVerdict, unnamedDesigns } from '../../presentation/compare-designs';
-import { designsView, effectsOfDesigns, gridOfDesigns, withErrorsOfDesigns } from '../../presentation/compare-table';
+import { settingsVerdict, type ComparedSettings } from '../../presentation/compare-settings';
+import { designsView, effectsOfDesigns, gridOfDesigns } from '../../presentation/compare-table';
 import { oneSidedQuestions, withDesignNames } from '../../presentation/questions/compare';
-import { describeQuestion, pageVerdictWithQuestions } from '../../presentation/questions/verdict';
+import { describeQuestion } from '../../presentation/questions/verdict';
+import { describeScriptRefusal } from '../../presentation/script-refusal';
+import { stateOfCell, verdictView, type StatedVerdict } from '../../presentation/stated-verdict';
 import { formatAction } from '../../presentation/verdict';
 import type {
   CompareParams,
@@ -57,7 +53,6 @@ import type {
   SettingGroup,
   SettingRow,
   SettingVerdict,
-  PageVerdictView,
 } from '../../protocol/interchange';
 import { capitalised, countOf, paragraph } from '../../util/text';
 import { decodeImportedText, importChosen, inputFiles, refusalOf, type ChosenImport } from './import';
@@ -154,11 +149,12 @@ function groupsOf(
 /** Describes the outcome of a node failure for a service in one of the clusters. */
 function comparedCell(side: NodeOutcomes, node: string, service: Service): ComparedOutcome {
   const [outages, key] = [outagesAfter(side, node), serviceKey(service)];
-  if (!outages) return { state: 'online', text: 'The node does not exist' };
+  const state = stateOfCell(side.cluster, 'holds');
+  if (!outages) return { state, text: 'The node does not exist' };
   if (!servicesOf(side.cluster).some((one) => serviceKey(one) === key))
-    return { state: 'online', text: `${service.name} does not exist` };
+    return { state, text: `${service.name} does not exist` };
   const outage = outages.get(key);
-  if (!outage) return { state: 'online', text: `${service.name} keeps running` };
+  if (!outage) return { state, text: `${service.name} keeps running` };
   return { state: staysDown(outage) ? 'failed' : 'pending', text: describeOutage([service], outage.outage_ms) };
 }
 
@@ -171,7 +167,7 @@ function failureView(
     return {
       node,
       actions: outcome.actions.map(formatAction),
-      a: [{ state: 'online', text: 'Survived' }],
+      a: [{ state: stateOfCell(all.cluster, 'holds'), text: 'Survived' }],
       b: [{ state: 'failed', text: describeOutage(outcome.down, Infinity) }],
     };
   const cellsOf = (side: NodeOutcomes) =>
@@ -179,75 +175,20 @@ function failureView(
   return { node, actions: [`0s fail node ${writeName(node)}`], a: cellsOf(all), b: cellsOf(others) };
 }
 
-const sameOutcome = 'After the failure of any one node, the same roles are interrupted or stay down.';
-
-function describeCount(count: number): string {
-  return count > 0 ? `${countOf(count, 'setting')} ${count === 1 ? 'differs' : 'differ'}` : 'No setting differs';
-}
-
-function notSimulated(count: number, withoutMemory: string): PageVerdictView {
-  return {
-    state: 'pending',
-    title: describeCount(count),
-    detail: `Failures cannot be compared: the memory of ${withoutMemory} is missing.`,
-  };
-}
-
-function verdictOf(
-  consequences: readonly Consequence[],
-  count: number,
-  hasSameNodes: boolean,
-  names: SideNames,
-): PageVerdictView {
-  const [worst] = consequences;
-  if (worst) {
-    const [title, rest] = describeConsequence(worst, names);
-    const count = consequences.filter(({ node }) => node !== '').length;
-    const more = count > 1 && `${count} failures end differently.`;
-    return {
-      state: worst.b.length > 0 ? 'failed' : 'pending',
-      title,
-      detail: paragraph(`${capitalised(rest)}.`, ...describeCauses(worst), more),
-    };
-  }
-  if (!hasSameNodes)
-    return {
-      state: 'pending',
-      title: `${describeCount(count)}, and so do the nodes`,
-      detail:
-        'No failure of a node keeps more roles down on one side. Only the nodes that both have can be compared in full.',
-    };
-  if (count === 0) return { state: 'online', title: describeCount(count), detail: sameOutcome };
-  return { state: 'pending', title: `${describeCount(count)}, with the same outcome`, detail: sameOutcome };
-}
-
-function withProblems(verdict: PageVerdictView, { health }: ComparedSide): PageVerdictView {
-  if (verdict.state !== 'online' || !health?.problems.length) return verdict;
-  return { ...verdict, state: 'pending', title: `${verdict.title}, but the cluster is not healthy` };
-}
-
-/** A comparison that has not seen everything is never green. */
-function withUnknown(verdict: PageVerdictView, unknown: number, { health }: ComparedSide): PageVerdictView {
-  if (unknown === 0) {
-    if (verdict.state !== 'online' || !health?.unknown.length) return verdict;
-    return { ...verdict, state: 'pending', title: `${verdict.title}, but ${formatUnknown(health.unknown)}` };
-  }
-  const notCompared = `${countOf(unknown, 'setting')} could not be compared`;
-  if (verdict.state !== 'online') return { ...verdict, detail: `${verdict.detail} ${notCompared}.` };
-  return { state: 'pending', title: notCompared, detail: `No other setting differs. ${mayDiffer}` };
-}
-
 /** What the failures say about two sides. `causes`: the keys of the elements whose settings make a difference. */
-type FailureComparison = Pick<ComparisonView, 'verdict' | 'failures' | 'designs'> & {
+type FailureComparison = Pick<ComparisonView, 'failures' | 'designs'> & {
+  readonly verdict: StatedVerdict;
   readonly causes: ReadonlySet<string>;
 };
 
 const noOutcome = { failures: [], designs: null, causes: new Set<string>() } as const;
 
+const sameOutcome = 'After the failure of any one node, the same roles are interrupted or stay down.';
+
 function* outcomeAsBuilt(
   cluster: Cluster,
   real: Cluster,
-  count: number,
+  settings: ComparedSettings,
   names: SideNames,
 ): Generator<Progress, FailureComparison, undefined> {
   const [all, others] = [yield* nodeOutcomes(cluster), yield* nodeOutcomes(real)];
@@ -260,8 +201,10 @@ function* outcomeAsBuilt(
     .flatMap(({ values }) => (values.members ?? []).map(({ key }) => key));
   const hasSameNodes =
     cluster.nodes.all.length === real.nodes.all.length && cluster.nodes.all.every(({ key }) => real.nodes.get(key));
+  const gap = hasSameNodes ? undefined : 'Only the nodes that both have can be compared in full.';
+  const verdict = settingsVerdict({ ...settings, consequences, gap }, names);
   return {
-    verdict: verdictOf(consequences, count, hasSameNodes, names),
+    verdict: { ...verdict, sentence: verdict.sentence || sameOutcome },
     failures: consequences.filter(({ node }) => node !== '').map((one) => failureView(one, all, others)),
     designs: null,
     causes: new Set([...affected, ...members]),
@@ -291,7 +234,7 @@ export function* compareDesign(design: Design, compared: Compared): Generator<Pr
     const a = designSide(cluster);
     const settings = compareSettings(a, b);
     const { same, differences, state } = settings;
-    const count = differences.filter(({ verdict }) => verdict !== 'unknown').length;
+    const unknown = differences.filter(({ verdict }) => verdict === 'unknown').length;
     const isImport = b.snapshot !== undefined;
     const names = isImport
       ? importNames(b.madeUp === undefined)
@@ -299,23 +242,32 @@ export function* compareDesign(design: Design, compared: Compared): Generator<Pr
     const other = b.simulated(cluster);
     const [incomplete] = [cluster, other].flatMap(withoutMemory);
     let outcome: FailureComparison;
-    if (incomplete !== undefined) outcome = { ...noOutcome, verdict: notSimulated(count, incomplete) };
-    else if (!otherDesign) outcome = yield* outcomeAsBuilt(cluster, other, count, names);
+    const ofSettings = { designs: [cluster], differences, health: b.health, consequences: [] };
+    if (incomplete !== undefined) {
+      const gap = `Failures cannot be compared: the memory of ${incomplete} is missing.`;
+      outcome = { ...noOutcome, verdict: settingsVerdict({ ...ofSettings, gap }, names) };
+    } else if (!otherDesign) outcome = yield* outcomeAsBuilt(cluster, other, ofSettings, names);
     else {
       const found = yield* compareSafety(cluster, other, { differsOnlyInPlacement: differsOnlyInPlacement(settings) });
-      const safety = withErrorsOfDesigns(found, [design, otherDesign]);
+      const safety = withDoubtedTargets(found);
       const effects = yield* effectsOfDesigns(design, otherDesign);
       const grid = yield* gridOfDesigns(cluster, otherDesign.cluster);
-      const questions = withDesignNames(yield* oneSidedQuestions(safety), names).map(describeQuestion);
+      const questions = withDesignNames(yield* oneSidedQuestions(safety), names);
       outcome = {
         ...noOutcome,
-        verdict: pageVerdictWithQuestions(designsVerdict(safety, names, effects), questions),
-        designs: { ...designsView(safety, names, grid !== null), grid, effects, questions },
+        verdict: designsVerdict(safety, names, effects, questions),
+        designs: {
+          ...designsView(safety, names, grid !== null),
+          grid,
+          effects,
+          questions: questions.map(describeQuestion),
+        },
       };
     }
     const { verdict, failures, designs, causes } = outcome;
     const assumptions = b.health ? comparisonAssumptions(b.health, other).map(({ text }) => text) : [];
-    const detail = paragraph(verdict.detail, b.madeUp, ...assumptions);
+    const notCompared = unknown > 0 && `${countOf(unknown, 'setting')} could not be compared. ${mayDiffer}`;
+    const sentence = paragraph(verdict.sentence, notCompared, b.madeUp, ...assumptions);
     const edits: ComparisonEdit[] = [];
     // Another design is not a cluster that commands could change.
     const shown = (all: readonly SettingDifference[]): readonly SettingDifference[] =>
@@ -327,7 +279,7 @@ export function* compareDesign(design: Design, compared: Compared): Generator<Pr
       isImport,
       other: chosen ?? b.cluster.name,
       others: available,
-      verdict: withUnknown(withProblems({ ...verdict, detail }, b), differences.length - count, b),
+      verdict: verdictView({ ...verdict, sentence }),
       designs,
       failures,
       settings: groupsOf(shown(differences), documents, (name) => causes.has(name.toLowerCase()), edits),
@@ -335,7 +287,8 @@ export function* compareDesign(design: Design, compared: Compared): Generator<Pr
       problems: b.health ? describeOtherHealth(b.health, settings) : [],
       same,
     };
-    return { comparison, script: isImport ? fixScript(a, b, settings) : '', edits };
+    const script = isImport ? (describeScriptRefusal(design) ?? fixScript(a, b, settings)) : '';
+    return { comparison, script, edits };
   } catch (error) {
     // The page for inventories can ask what the commas mean.
     return error instanceof DiskCommasError ? { isInventory: true } : refusalOf(error);

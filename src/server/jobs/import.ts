@@ -7,7 +7,6 @@ import { toleranceOf } from '../../analysis/capacity/tolerance';
 import { isLoadKnown } from '../../analysis/capacity/uncounted';
 import { withPoolVolumeValues } from '../../analysis/variants/with-values';
 import { coresOf } from '../../model/processors';
-import { checkDesign } from '../../checks/check';
 import { hasCurrentState, readCollected } from '../../interchange/compare/collected';
 import {
   describeTotals,
@@ -33,6 +32,7 @@ import { recommendedReserve } from '../../model/memory';
 import { sizingForm } from '../../presentation/capacity/form';
 import { reviewVerdict } from '../../presentation/capacity/verdict';
 import { currentVerdict } from '../../presentation/collected';
+import { verdictView } from '../../presentation/stated-verdict';
 import type { SizingForm, SizingValues } from '../../protocol/capacity';
 import type {
   ChosenFile,
@@ -40,12 +40,10 @@ import type {
   ImportReview,
   ImportReviewParams,
   ImportReviewResult,
-  PageVerdictView,
   RefusedInput,
 } from '../../protocol/interchange';
 import { lazy } from '../../util/memoize';
 import { runToEnd } from '../../util/slices';
-import { formatCount } from '../../util/text';
 
 const gigabyte = 1024 ** 3;
 
@@ -70,19 +68,6 @@ function remarksOf(report: readonly Remark[], text: string): ImportReview['remar
 
 function designIn(text: string): Design {
   return readDesign([createDocument('', text)]);
-}
-
-/** A design with errors is never green: the simulation runs it as it is written, even if it cannot be built. */
-function withErrors(verdict: PageVerdictView, design: Design): PageVerdictView {
-  const errors = checkDesign(design).filter(({ severity }) => severity === 'error');
-  const [first] = errors;
-  if (!first) return verdict;
-  const said = `The design has ${formatCount(errors.length, 'error')}, so the cluster may not work as simulated.`;
-  return {
-    ...verdict,
-    state: verdict.state === 'online' ? 'pending' : verdict.state,
-    detail: `${verdict.detail} ${said} ${errors.length > 1 ? 'The first: ' : ''}${first.message}`,
-  };
 }
 
 const inBytes = (gigabytes: number | null): number | undefined =>
@@ -212,7 +197,7 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
       keepsHosts && hasCurrentState(imported)
         ? readCollected(inputs, decodeImportedText, undefined, chosen)
         : undefined;
-    const current = collected && runToEnd(currentVerdict(collected, Date.now()));
+    const current = collected && verdictView(runToEnd(currentVerdict(collected, Date.now())));
     const { report } = imported;
     const unmatched = report.find(({ details }) => details.isUnmatched);
     return {
@@ -230,7 +215,7 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
       isVersionSet: !report.some(({ kind, subject }) => kind === 'missing' && subject === 'version'),
       versions,
       current: current ?? null,
-      verdict: withErrors(verdict, design),
+      verdict,
       notes: reasons,
       unmatched: unmatched?.text ?? null,
       totals: describeTotals(imported.totals),

@@ -1,6 +1,5 @@
 /** The background job that runs one scenario and checks its expectations. */
 
-import { runResult } from '../../analysis/result/result';
 import {
   causesOfVerdict,
   declaredKeys,
@@ -8,6 +7,7 @@ import {
   coveredElements,
   runScenarioInSlices,
 } from '../../analysis/scenarios';
+import { blockingDoubtOf } from '../../analysis/verdict/doubted-services';
 import { actionPlaces } from '../../debug/playback';
 import type { Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
@@ -15,7 +15,7 @@ import type { Design } from '../../model/design';
 import { formatRounded, formatTime } from '../../model/duration';
 import { labelOfKind } from '../../model/kinds';
 import { describeScenarioQuestion, scenarioQuestionViews } from '../../presentation/questions/scenarios';
-import { describeResult } from '../../presentation/result/headline';
+import { statedResult } from '../../presentation/result/headline';
 import { describeUntestedScenario } from '../../presentation/result/untested';
 import type {
   DeclaredElementName,
@@ -73,10 +73,14 @@ function* describeRun(
     const behind = passed ? [] : causesOfVerdict(cluster, run, index).slice(0, maxCauses);
     return { text, uri, range, passed, detail, causes: behind.map(causeOf) };
   };
-  const notTested = describeUntestedScenario(cluster, run);
+  const passed = run.verdicts.every((verdict) => verdict.passed);
+  // The Testing view has no amber mark, so a scenario must not pass there while its verdict does not.
+  const doubt = passed ? blockingDoubtOf(cluster) : undefined;
+  const notTested = describeUntestedScenario(cluster, run) ?? doubt?.text;
+  const { mark, headline } = statedResult(cluster, run);
   return {
     kind: 'judged',
-    passed: run.verdicts.every(({ passed }) => passed),
+    passed,
     ...(notTested !== undefined && { notTested }),
     questions: (yield* scenarioQuestionViews(cluster, run)).map((view) => ({
       question: view.question,
@@ -84,8 +88,8 @@ function* describeRun(
     })),
     duration_ms: run.end_ms,
     simulated: formatRounded(run.end_ms),
-    headline: describeResult(cluster, run).headline,
-    mark: runResult(cluster, run).mark,
+    headline,
+    mark,
     expectations: run.verdicts.map(expectationOf),
     exercised: coverage ? coveredElements(cluster, run) : [],
   };

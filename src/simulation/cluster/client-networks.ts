@@ -25,6 +25,7 @@ import {
   mayLackClients,
   missingClientNetwork,
   neverHasClients,
+  hasNodeWithoutClientNetworks,
 } from '../questions/networks';
 import { membersUp } from '../questions/nodes';
 import { liveObstacle, networkObstacle } from '../questions/obstacles';
@@ -69,7 +70,7 @@ function groupsOnNodesWithoutNetwork(engine: Engine): readonly GroupRun[] {
  */
 export function reviewMachineNetworks(engine: Engine, cause: number): void {
   // Most runs have no network faults, and a large design has tens of thousands of resources.
-  if (engine.structure.infrastructure.hasAdapters || engine.faults.withoutNetworks.size > 0) {
+  if (engine.structure.infrastructure.hasAdapters || hasNodeWithoutClientNetworks(engine)) {
     for (const group of groupsOnNodesWithoutNetwork(engine)) engine.affectedGroups.add(group);
   } else if (hasNetworkFaults(engine)) {
     for (const { group, machine } of engine.structure.resources.values()) {

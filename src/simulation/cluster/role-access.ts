@@ -14,6 +14,7 @@ import {
   missingClientNetwork,
   neverHasClients,
   reachesOutside,
+  hasNodeWithoutClientNetworks,
 } from '../questions/networks';
 import { isUp } from '../questions/nodes';
 import { describeDisk, isAccessible, pathKey } from '../questions/storage';
@@ -205,7 +206,7 @@ export function reviewRoleAccess(engine: Engine): void {
   for (const role of scaleOutRoles) reviewScaleOut(engine, role);
   for (const part of rolesWithReconnectTime) reviewRole(engine, part);
   const { roleAccess, withoutDomain } = engine.infrastructure;
-  const mayBeCutOff = hasAdapters ? mayLackClients(engine) : engine.faults.withoutNetworks.size > 0;
+  const mayBeCutOff = hasAdapters ? mayLackClients(engine) : hasNodeWithoutClientNetworks(engine);
   const mayHaveProblems = mayBeCutOff || withoutDomain.size > 0;
   if (!mayHaveProblems && roleAccess.size === 0) return;
   for (const part of otherRoles) {

@@ -211,7 +211,12 @@ export function mayLackClients(engine: Engine): boolean {
   return hasNetworkFaults(engine) || engine.structure.infrastructure.withoutClients.size > 0;
 }
 
-/** Checks whether the adapters of a node lead to no client network even without a fault. */
+/** Checks whether some node is isolated, or has no client network by design. */
+export function hasNodeWithoutClientNetworks({ faults, structure }: Engine): boolean {
+  return faults.withoutNetworks.size > 0 || structure.infrastructure.withoutClients.size > 0;
+}
+
+/** Checks whether a node has no client network even without a fault. */
 export function neverHasClients({ structure }: Engine, { node }: NodeRun): boolean {
   return structure.infrastructure.withoutClients.has(node.key);
 }
@@ -232,7 +237,7 @@ export function missingClientNetwork(
 
 /** Returns `HV-01 has lost network LAN`, or that the node never had a way to clients. */
 export function describeMissingNetwork(engine: Engine, node: NodeRun, network: Network): string {
-  const lack = neverHasClients(engine, node) ? 'no adapter that leads to clients' : `lost ${describeNetwork(network)}`;
+  const lack = neverHasClients(engine, node) ? 'no network that leads to clients' : `lost ${describeNetwork(network)}`;
   return `${node.subject.name} has ${lack}`;
 }
 

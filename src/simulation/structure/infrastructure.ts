@@ -46,7 +46,7 @@ export interface Infrastructure {
   readonly connectivity: Connectivity;
   /** By the position of the node: the client networks that lead to the outside. */
   readonly clientNetworks: readonly (readonly Network[])[];
-  /** The keys of the nodes whose adapters lead to no client network, although those of other nodes do. */
+  /** The keys of the nodes that have no client network, although other nodes do. */
   readonly withoutClients: ReadonlySet<string>;
   /** Storages that name their networks or switches. A pool is not among them: its traffic can use any cluster network. */
   readonly storagesWithPaths: readonly Storage[];

@@ -102,9 +102,9 @@ describe('a failure that is not tested', () => {
     [unlocated('site'), {}, 'With them, the design survives any one node.'],
     [withoutFiles, { kinds: ['node', 'storage'] }, 'With them, the design survives any one node.'],
     [withoutFiles, { kinds: ['storage'] }, 'With them, the design is not tested for the loss of any one storage.'],
-  ])('is not called survived (%#)', (text, choices, detail) => {
+  ])('is not called survived (%#)', (text, choices, sentence) => {
     const cluster = clusterOf(text);
-    expect(sizingVerdict(cluster, runToEnd(explainSizing(cluster, choices)))).toMatchObject({ state: 'pending', detail });
+    expect(sizingVerdict(cluster, runToEnd(explainSizing(cluster, choices)))).toMatchObject({ mark: 'amber', sentence });
   }); // prettier-ignore
 
   it('keeps nodes from being written while one names no site', () => {

@@ -102,7 +102,7 @@ describe('the figures of capacity', () => {
       const need = runToEnd(new CapacityPlanner(design).nodes.hosts({})).verdict.title.slice(1);
       const options = ['--growth', `${growth}`, '--free-space', `${free}`, '--per-core', `${perCore}`];
       const said = [
-        runToEnd(capacitySummary(design.cluster)).detail,
+        runToEnd(capacitySummary(design.cluster)).sentence,
         (await run(['capacity', '-', '--no-alternatives'], text)).stdout,
         (await run(['capacity', '-', '--no-alternatives', ...options], plain)).stdout,
         (await run(['export', '-', '--to', 'markdown'], text)).stdout.replaceAll('\\', ''),

@@ -18,9 +18,10 @@ ${roleWithMachine('V2', 'owner = B', 'Two')}
 `;
 
 function kindsThatNowStopASet(before: string, after: string): readonly string[] {
-  const old = runToEnd(tabledDesignOf(clusterOf(before)));
-  const current = runToEnd(tabledDesignOf(clusterOf(after)));
-  return stoppedSets(current, old, new Counterparts(old.cluster, current.cluster)).map(({ kind }) => kind);
+  const counterparts = new Counterparts(clusterOf(before), clusterOf(after));
+  const old = runToEnd(tabledDesignOf(counterparts.before, counterparts));
+  const current = runToEnd(tabledDesignOf(counterparts.after, counterparts));
+  return stoppedSets(current, old, counterparts).map(({ kind }) => kind);
 }
 
 it.each([

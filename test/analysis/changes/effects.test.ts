@@ -220,7 +220,7 @@ it.each([
 ])('the comparison of two designs counts their copies (%#)', (a, b, safer, title) => {
   const comparison = runToEnd(compareSafety(clusterOf(a), clusterOf(b)));
   expect(comparison.safer).toBe(safer);
-  expect(designsVerdict(comparison, { a: 'A', b: 'B' }, effectsOf(a, b)).title).toBe(title);
+  expect(designsVerdict(comparison, { a: 'A', b: 'B' }, effectsOf(a, b)).headline).toBe(title);
 });
 
 it('two equal services that are renamed together are named as not compared', () => {
@@ -256,10 +256,10 @@ node N3`;
   expect(linesOf(cabled, cabled.replaceAll(name, 'Renamed'))).toEqual([]);
 });
 
-it('surviving the loss of a disk ranks above recovering from it', () => {
+it('a pool without a backup is less safe than an array with one', () => {
   const nested = clusterOf(exampleText('nested-resiliency'));
   const array = clusterOf(exampleText('small-business'));
-  expect(runToEnd(compareSafety(nested, array)).safer).toBe('a');
+  expect(runToEnd(compareSafety(nested, array)).safer).toBe('b');
 });
 
 it('a first backup is not worse because another failure is not tested, as it was before', () => {

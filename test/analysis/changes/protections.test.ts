@@ -161,7 +161,7 @@ describe('in words', () => {
     const [before, after] = textsOf(design, text, replacement);
     expect(effectsOf(before, after, { skipsQuestions: true }).worse[0]?.text).toBe(worse);
     expect(effectsOf(after, before, { skipsQuestions: true }).better[0]?.text).toBe(better);
-    expect(designsVerdict(compare(before, after), { a: 'A', b: 'B' }).detail).toBe(verdict);
+    expect(designsVerdict(compare(before, after), { a: 'A', b: 'B' }).sentence).toBe(verdict);
   });
 
   it('a crash has the action that shows it', () => {

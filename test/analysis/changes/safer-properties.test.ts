@@ -1,11 +1,13 @@
 /** Holds the comparison of two designs against plain `verify`, for a random design and a changed copy. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { isCabledNetwork, isRedundant, possibleFaults, type Fault } from '../../../src/analysis/failures/faults';
+import { faultsKey, possibleFaults, type Fault } from '../../../src/analysis/failures/faults';
 import { isFatal } from '../../../src/analysis/failures/outcome';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import { compareAssessed, nodesToCompare, otherSide } from '../../../src/analysis/changes/safer';
-import { assessSafety } from '../../../src/analysis/changes/safety';
+import { Counterparts } from '../../../src/analysis/changes/counterparts';
+import { compareAssessed, failuresToCompare, otherSide } from '../../../src/analysis/changes/safer';
+import { assessSafety, type ComparedFailures } from '../../../src/analysis/changes/safety';
+import { isLeftOut } from '../../../src/analysis/tolerance/single-faults';
 import { verifyTolerance } from '../../../src/analysis/tolerance/verify';
 import { checkDesign } from '../../../src/checks/check';
 import { blocksSimulation } from '../../../src/checks/codes';
@@ -35,6 +37,7 @@ const changes: Readonly<Record<string, (text: string) => string>> = {
   'other owners': (text) => text.replaceAll('{ owner = H1', '{ owner = H2'),
   'a virtual machine outside the cluster': (text) => `${text}\nvirtual_machine Local { host = H1  memory = 1GB }`,
   'one shared volume': (text) => text.replace(/Volume2(?=\\)/g, 'Volume1'),
+  'a pool': (text) => text.replace(/kind = (?:fibre_channel|iscsi)/, 'kind = storage_spaces_direct'),
   'one switch': (text) => text.replaceAll('switch = B', 'switch = A'),
   'asynchronous replicas': (text) => text.replace(/(replica \w+) \{[^}]*\}/g, '$1 { mode = asynchronous }'),
   'no sites or racks': (text) =>
@@ -51,21 +54,20 @@ const anyPair = fc.tuple(anyDesign, fc.nat()).map(([text, choice]) => {
 /** What `verify` says about each kind. Undefined: the design has no such element, or not every one is tested. */
 function verified(
   cluster: Cluster,
-  nodes: number,
+  { nodes, added }: ComparedFailures,
 ): { readonly down: number; readonly survives: readonly (boolean | undefined)[] } {
   const simulator = new FailureSimulator(cluster);
   const { disk } = quorumSetup(cluster);
   const asDisk = (one: Fault): Fault => (one.kind === 'witness' && disk ? { ...one, kind: 'disk', key: disk } : one);
+  const isTried = (fault: Fault): boolean =>
+    !isLeftOut(cluster, asDisk(fault)) || added.some((other) => faultsKey([other]) === faultsKey([asDisk(fault)]));
   const survives = (kind: FaultKind, failures = 1): boolean | undefined => {
     const { counterexamples, untested } = runToEnd(
       verifyTolerance(simulator, { failures, kinds: [kind], ordered: false }),
     );
-    // No single failure takes mirrored data, or a network with adapters.
-    const counts = counterexamples.some(({ faults }) =>
-      faults.every((one) => !isRedundant(cluster, asDisk(one)) && !isCabledNetwork(cluster, one)),
-    );
-    const faults = possibleFaults(cluster, [kind]).filter((one) => !isCabledNetwork(cluster, one));
-    return counts ? false : (faults.length > 0 && untested.length === 0) || undefined;
+    if (counterexamples.some(({ faults }) => faults.every(isTried))) return false;
+    const faults = possibleFaults(cluster, [kind]).filter((fault) => kind !== 'network' || isTried(fault));
+    return (faults.length > 0 && faults.every(isTried) && untested.length === 0) || undefined;
   };
   return {
     down: simulator.atRest.down.length,
@@ -79,8 +81,9 @@ it('the safer of two designs is the one that verify finds safer', () => {
     const changed = designOf(copy);
     fc.pre(!checkDesign(changed).some(({ code }) => blocksSimulation(code)));
     const clusters = { a: designOf(text).cluster, b: changed.cluster };
-    const nodes = nodesToCompare(clusters.a, clusters.b);
-    const [a, b] = [runToEnd(assessSafety(clusters.a, nodes)), runToEnd(assessSafety(clusters.b, nodes))];
+    const compared = failuresToCompare(new Counterparts(clusters.a, clusters.b));
+    const a = runToEnd(assessSafety(clusters.a, compared.a));
+    const b = runToEnd(assessSafety(clusters.b, compared.b));
     const comparison = compareAssessed(a, b);
     const { safer } = comparison;
     seen.add(safer);
@@ -88,7 +91,11 @@ it('the safer of two designs is the one that verify finds safer', () => {
     expect(compareAssessed(a, a)).toMatchObject({ safer: undefined, weaknesses: [] });
     if (change === renaming) expect(comparison.weaknesses).toEqual([]);
 
-    const found = { a: verified(clusters.a, nodes), b: verified(clusters.b, nodes) };
+    const found = { a: verified(clusters.a, compared.a), b: verified(clusters.b, compared.b) };
+    // What a comparison calls survived, `verify --kinds` does too.
+    for (const side of ['a', 'b'] as const)
+      for (const { kind, count, result } of comparison[side].verdicts)
+        if (count === 1 && result === 'survived') expect(found[side].survives[faultKinds.indexOf(kind)]).toBe(true);
     const runs = found.a.down + found.b.down === 0;
     for (const side of ['a', 'b'] as const) {
       const [own, other] = [found[side], found[otherSide[side]]];
@@ -107,9 +114,9 @@ it('the safer of two designs is the one that verify finds safer', () => {
     if (!runs && found.a.down === found.b.down) expect(safer).toBeUndefined();
 
     const names = { a: 'A', b: 'B' };
-    const { state, title } = designsVerdict(comparison, names);
-    expect(/^([AB]) (?:is|may be) less safe/.exec(title)?.[1]).toBe(safer && names[otherSide[safer]]);
-    if (state === 'online') expect([runs, ...found.a.survives, ...found.b.survives]).not.toContain(false);
+    const { mark, headline } = designsVerdict(comparison, names);
+    expect(/^([AB]) (?:is|may be) less safe/.exec(headline)?.[1]).toBe(safer && names[otherSide[safer]]);
+    if (mark === 'green') expect([runs, ...found.a.survives, ...found.b.survives]).not.toContain(false);
     const failures = comparison.weaknesses.flatMap((weakness) =>
       weakness.about === 'failure'
         ? weakness.own.failures.filter(isFatal).map((own) => ({ side: weakness.side, own }))

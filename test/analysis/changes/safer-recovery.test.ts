@@ -77,7 +77,7 @@ describe('of two designs that do not survive the loss of a site', () => {
       'It declares no sites; in A, an administrator can recover from the loss of any one site.',
     ],
   ])('the weakness is put into words: %#', (a, b, detail) => {
-    expect(designsVerdict(compare(a, b), { a: 'A', b: 'B' }).detail).toBe(detail);
+    expect(designsVerdict(compare(a, b), { a: 'A', b: 'B' }).sentence).toBe(detail);
   });
 });
 

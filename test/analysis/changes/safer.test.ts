@@ -56,13 +56,13 @@ describe('an application in two designs', () => {
   });
 
   it.each([
-    [/^Both survive/, 'pending', shop],
-    [/N1 fails, Shop is interrupted for 5 min .* in B, not at all in A/, 'pending', together(shop)],
-    [/Lic fails, Shop stays down in B, not at all in A/, 'failed', shop.replace('V1 or V2', 'Lic')],
-  ])('is compared: %s', (detail, state, other) => {
+    [/^Both survive/, 'amber', shop],
+    [/N1 fails, Shop is interrupted for 5 min .* in B, not at all in A/, 'amber', together(shop)],
+    [/Lic fails, Shop stays down in B, not at all in A/, 'red', shop.replace('V1 or V2', 'Lic')],
+  ])('is compared: %s', (detail, mark, other) => {
     const verdict = designsVerdict(compare(shop, other), names);
-    expect(verdict.detail).toMatch(detail);
-    expect(verdict.state).toBe(state);
+    expect(verdict.sentence).toMatch(detail);
+    expect(verdict.mark).toBe(mark);
   });
 
   const plain = `${large}disk CSV2 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volume2" }
@@ -84,10 +84,10 @@ application Shop { needs = V1 and V2 }`;
   it('is named in the headline and in the cell of a switch that only keeps it down', () => {
     const switches = `${plain}\nswitch Edge\nserver Printer { switch = Edge }`;
     const comparison = compare(needing(switches, 'Lic'), `${needing(switches, 'Lic')} { switch = Edge }`);
-    expect(designsVerdict(compare(plain, needing(plain, 'Lic')), names).title).toBe(
+    expect(designsVerdict(compare(plain, needing(plain, 'Lic')), names).headline).toBe(
       'B leaves Shop down after more failures',
     );
-    expect(designsVerdict(comparison, names).detail).toBe('A may only look better because it leaves out switch.');
+    expect(designsVerdict(comparison, names).sentence).toBe('A may only look better because it leaves out switch.');
     expect(designsView(comparison, names).rows.find(({ label }) => label === 'Any one switch')?.b).toEqual({
       state: 'pending',
       text: 'Shop stays down',
@@ -119,8 +119,8 @@ describe('a much longer interruption', () => {
   ])('of %s is the headline, but neither design is safer', (_, a, b, title, detail) => {
     const comparison = compare(a, b);
     const verdict = designsVerdict(comparison, names);
-    expect([comparison.safer, verdict.state, verdict.title]).toEqual([undefined, 'pending', title]);
-    expect(verdict.detail).toMatch(detail);
+    expect([comparison.safer, verdict.mark, verdict.headline]).toEqual([undefined, 'amber', title]);
+    expect(verdict.sentence).toMatch(detail);
     const { worse } = comparison.interruptions[0]?.side === 'b' ? effectsOf(a, b) : effectsOf(b, a);
     expect(worse[0]?.actions).toEqual(['0s fail node N1']);
   });
@@ -170,7 +170,7 @@ describe('what makes no design safer', () => {
     ['a controller that is left out', withRole, withDomain, 'It is not known which design is safer'],
     ['a controller beside too little memory', withRole, withDomain.replaceAll('128GB', '40GB'), 'B is less safe than A'],
   ])('%s', (_, a, b, title) => {
-    expect(designsVerdict(compare(a, b), names).title).toBe(title);
+    expect(designsVerdict(compare(a, b), names).headline).toBe(title);
   });
 });
 
@@ -244,8 +244,8 @@ describe('the safer of two designs', () => {
     const comparison = compare(safer, other);
     expect([comparison.safer, compare(other, safer).safer]).toEqual(['a', 'b']);
     expect(designsVerdict(comparison, names)).toMatchObject({
-      title: expect.stringMatching(/^B (is|may be) less safe than A$/) as string,
-      detail,
+      headline: expect.stringMatching(/^B (is|may be) less safe than A$/) as string,
+      sentence: detail,
     });
   });
 
@@ -256,7 +256,7 @@ describe('the safer of two designs', () => {
   ])('is neither with %s', (_, a, b) => {
     const comparison = compare(a, b);
     expect([comparison.safer, comparison.weaknesses]).toEqual([undefined, []]);
-    expect(designsVerdict(comparison, names).title).toBe('Neither design is safer against single failures');
+    expect(designsVerdict(comparison, names).headline).toBe('Neither design is safer against single failures');
   });
 
   it('is not the one that leaves out what the other does not survive', () => {
@@ -265,20 +265,20 @@ describe('the safer of two designs', () => {
 
   it('is neither if each is better in something', () => {
     const comparison = compare(cabled('S1'), cabled('S2', small('40GB')));
-    expect([comparison.safer, designsVerdict(comparison, names)]).toEqual([
+    expect([comparison.safer, designsVerdict(comparison, names)]).toMatchObject([
       undefined,
       {
-        state: 'pending',
-        title: 'Each design is safer in something',
-        detail: 'A does not survive the loss of S1; B does not survive the loss of any of the 3 nodes.',
+        mark: 'amber',
+        headline: 'Each design is safer in something',
+        sentence: 'A does not survive the loss of S1; B does not survive the loss of any of the 3 nodes.',
       },
     ]);
   });
 
   it('is not green if neither survives a node', () => {
     expect(designsVerdict(compare(small('40GB'), small('41GB')), names)).toMatchObject({
-      state: 'failed',
-      detail: 'Neither survives any one node.',
+      mark: 'red',
+      sentence: 'Neither survives any one node.',
     });
   });
 

@@ -82,10 +82,10 @@ it.each<readonly [design: keyof typeof designs, removed: RegExp, omission: strin
     [compare(after, before), { a: 'New', b: 'Old' }],
   ] as const) {
     expect(comparison.safer).toBeUndefined();
-    expect(designsVerdict(comparison, names)).toEqual({
-      state: 'pending',
-      title: 'It is not known which design is safer',
-      detail: `New may only look better because ${omission}.`,
+    expect(designsVerdict(comparison, names)).toMatchObject({
+      mark: 'amber',
+      headline: 'It is not known which design is safer',
+      sentence: `New may only look better because ${omission}.`,
     });
   }
 });
@@ -121,7 +121,7 @@ it('a design that states less can still be less safe', () => {
 it('a value that is left out hides no advantage that has another cause', () => {
   const before = designs.database.replace('site = East }\nnode', 'site = East  mttr = 4h }\nnode');
   const [, after] = beforeAndAfter(before.replace('20m', '1m'), 'mttr = 4h', '');
-  expect(designsVerdict(compare(before, after), { a: 'Old', b: 'New' }).title).toBe('Only New meets its targets');
+  expect(designsVerdict(compare(before, after), { a: 'Old', b: 'New' }).headline).toBe('Only New meets its targets');
 });
 
 const webFarm = `${cluster}network LAN

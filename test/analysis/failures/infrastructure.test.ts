@@ -63,6 +63,23 @@ describe('verify', () => {
   });
 });
 
+it.each([
+  ['site = East', '', 'group VM { owner = A  virtual_machine VM { memory = 4GB } }', ['VM']],
+  ['site = East', '', 'group App { owner = A  generic_service Spooler }', ['App']],
+  ['', 'networks = [Heartbeat]', 'group VM { owner = A  virtual_machine VM { memory = 4GB } }', ['VM']],
+  ['', '', 'group VM { owner = A  virtual_machine VM { memory = 4GB } }', []],
+])('without adapters, a role needs a node with a client network: %s %s %s', (lan, node, service, expected) => {
+  const design = `cluster C { version = "2022"  quorum { witness = "cloud" } }
+site East
+site West
+network LAN { ${lan} }
+network Heartbeat { role = cluster }
+node A { memory = 64GB  site = East }
+node B { memory = 64GB  site = West  ${node} }
+${service}`;
+  expect(verified(design, ['node'], 1).counterexamples.flatMap(({ down }) => names(down))).toEqual(expected);
+});
+
 describe('a node without an adapter that leads to clients', () => {
   const design = (service: string): string => `cluster C { version = "2022"  quorum { witness = "cloud" } }
 switch ToR
@@ -81,7 +98,7 @@ ${service}`;
   ])('with %s, %j is down even without a failure', (service, expected) => {
     const { down, whyDown, run } = new FailureSimulator(clusterOf(design(service))).atRest;
     expect(down.map((one) => `${one.name}: ${whyDown(one)}`)).toEqual(expected);
-    const reports = run.events.filter(({ text }) => text.endsWith('B has no adapter that leads to clients'));
+    const reports = run.events.filter(({ text }) => text.endsWith('B has no network that leads to clients'));
     expect(reports.map(({ cause }) => cause)).toEqual(expected.map(() => null));
   });
 

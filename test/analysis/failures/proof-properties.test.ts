@@ -32,6 +32,7 @@ const roleResources = [
 function designWithRole(resources: string, networks: readonly string[], roleSetting: string): string {
   return String.raw`cluster C { version = "2022"  quorum { witness = "\\FILES\Witness" } }
 network LAN { role = cluster_and_client  subnet = "10.0.0.0/24" }
+network Office { role = cluster_and_client  subnet = "10.1.0.0/24" }
 network Heartbeat { role = cluster }
 ${networks.map((setting, index) => `node H${index + 1} { memory = 64GB  ${setting} }`).join('\n')}
 storage SAN
@@ -44,7 +45,7 @@ group Role { owner = H1  ${roleSetting}  ${resources} }`;
 const withRoles = fc
   .tuple(
     fc.constantFrom(...roleResources),
-    fc.array(fc.constantFrom('', '', '', '', 'networks = [Heartbeat]'), { minLength: 1, maxLength: 4 }),
+    fc.array(fc.constantFrom('', '', '', '', 'networks = [Heartbeat, Office]'), { minLength: 1, maxLength: 4 }),
     fc.constantFrom('', '', 'priority = high', 'failover_threshold = 0', 'preferred_owners = [H2]'),
   )
   .map(([resources, networks, roleSetting]) => designWithRole(resources, ['', ...networks], roleSetting));
@@ -160,7 +161,7 @@ it('the trial without a domain misses no fatal pair of faults by its proof', () 
 describe('the failure of a node with a role', () => {
   it.each<readonly [string, string, string, boolean]>([
     ['is proved if every node can start the role', address, '', true],
-    ['is simulated if a node lacks its network', address, 'networks = [Heartbeat]', false],
+    ['is simulated if a node lacks its network', address, 'networks = [Heartbeat, Office]', false],
     [
       'is simulated if a resource starts too slowly',
       'generic_service Service { online_time = 10m  pending_timeout = 1m }',

@@ -4,7 +4,7 @@ import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { untestedAmong } from '../../../src/analysis/failures/untested';
 import { planMoves } from '../../../src/analysis/moves/moves';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
-import { shareNeeds } from '../../../src/analysis/rules/storage/share-needs';
+import { shareNeeds } from '../../../src/checks/share-needs';
 import type { FaultKind } from '../../../src/model/kinds';
 import { describeAssumption, designAssumptions, untestedFailures } from '../../../src/presentation/assumptions';
 import { runToEnd } from '../../../src/util/slices';

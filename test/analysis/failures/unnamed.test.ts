@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { runResult } from '../../../src/analysis/result/result';
+import { judgeRun } from '../../../src/analysis/result/verdict';
 import { faultKinds } from '../../../src/model/kinds';
 import { formatAction } from '../../../src/presentation/verdict';
 import { runOf } from '../../simulation/support';
@@ -67,16 +68,16 @@ it.each<readonly [what: string, design: string, fault: string, down: string, not
   const cluster = clusterOf(design);
   const faults = possibleFaults(cluster, faultKinds).filter(({ kind, name }) => `${kind} ${name}` === fault);
   const outcome = new FailureSimulator(cluster).fail(faults);
-  const shown = runResult(cluster, runOf(cluster, outcome.actions.map(formatAction)));
-  for (const one of [outcome, shown.outcome])
+  const run = runOf(cluster, outcome.actions.map(formatAction));
+  for (const one of [outcome, runResult(cluster, run).outcome])
     expect([one.down, one.notTested].map((some) => some.map(({ name }) => name).join(' '))).toEqual([down, notTested]);
-  expect(shown.mark).toBe(down ? 'red' : notTested ? 'amber' : 'green');
+  expect(judgeRun(cluster, run).mark).toBe(down ? 'red' : notTested ? 'amber' : 'green');
 });
 
 it.each([[['0s fail storage NAS', '1h repair storage NAS']], [['0s disconnect node A from storage NAS']]])(
   'a run is amber if it takes what is not tested, even for a while: %j',
   (actions) => {
     const cluster = clusterOf(twoStorages + vm('V'));
-    expect(runResult(cluster, runOf(cluster, actions)).mark).toBe('amber');
+    expect(judgeRun(cluster, runOf(cluster, actions)).mark).toBe('amber');
   },
 );

@@ -6,13 +6,15 @@ import { allDown, isFatal, isUntested, type Outcome } from '../../../src/analysi
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { runResult } from '../../../src/analysis/result/result';
 import { reportedFailures } from '../../../src/analysis/report/failures';
+import { judgeRun } from '../../../src/analysis/result/verdict';
 import { verifyTolerance } from '../../../src/analysis/tolerance/verify';
 import { faultKinds } from '../../../src/model/kinds';
 import { analyzeDesign, verdictOfDesign } from '../../../src/presentation/grid/page';
 import { clusterReport } from '../../../src/presentation/report/content';
 import { failureVerdicts } from '../../../src/presentation/side-bar/verdicts';
+import { firstLines, pageWords, verdictView } from '../../../src/presentation/stated-verdict';
+import { namedVerdict } from '../../../src/presentation/tolerance/design-verdict';
 import { verdictOnFailures } from '../../../src/presentation/tolerance/single-faults';
-import { verdictView } from '../../../src/presentation/tolerance/verdict';
 import { runToEnd } from '../../../src/util/slices';
 import { expectCompared } from '../../support/compared';
 import { designOf } from '../../support/design';
@@ -37,13 +39,13 @@ it('a design has one answer', () => {
 
     const request = { failures: 1, kinds: faultKinds };
     const page = verdictView(verdictOfDesign(runToEnd(analyzeDesign(design)), []));
-    const [sideBar] = failureVerdicts(cluster, failures, verdict, () => false);
+    const [sideBar] = failureVerdicts(cluster, failures, () => false);
     const report = clusterReport({ design, failures });
     expect([page.title, page.state, sideBar?.tone, report.mark, report.verdict]).toEqual([
-      verdict.headline,
+      pageWords(verdict).headline,
       ...looks[verdict.mark],
       verdict.mark,
-      `C ${verdict.predicate}`,
+      firstLines(namedVerdict('C', verdict)).headline,
     ]);
     if (isFatal(simulator.atRest)) return;
     compared += 1;
@@ -58,8 +60,9 @@ it('a design has one answer', () => {
       keysOf(failures.results.filter(isUntested)),
     ]);
     for (const single of failures.results.filter((one) => isFatal(one) || isUntested(one))) {
-      const { mark, outcome } = runResult(cluster, simulator.run(single.actions));
-      expect(mark).not.toBe('green');
+      const run = simulator.run(single.actions);
+      const { outcome } = runResult(cluster, run);
+      expect(judgeRun(cluster, run).mark).not.toBe('green');
       expect(new Set(allDown(outcome))).toEqual(new Set(allDown(single)));
       expect([...outcome.down, ...outcome.notTested]).toEqual(expect.arrayContaining([...single.notTested]));
     }

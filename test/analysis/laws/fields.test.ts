@@ -72,7 +72,7 @@ it.each<readonly [PlanAction, number, string]>([
   const design = edited(metro(), action, typed);
   const { title, detail } = pageOf(design).verdict;
   expect(`${title}. ${detail}`).toContain(need);
-  expect(runToEnd(capacitySummary(design.cluster)).detail).toContain(need);
+  expect(runToEnd(capacitySummary(design.cluster)).sentence).toContain(need);
   expect(JSON.stringify(reportOf(design).sections)).toContain(need);
 });
 
@@ -100,7 +100,8 @@ it.each([
 
 it('a failure that must be survived and is not tested makes the verdict amber', () => {
   const { mark, verdict } = reportOf(
-    designOf(`${metro('must_survive = [site]  domain_controllers = []', 8)}node X1 { memory = 64GB }`),
+    designOf(`${metro('must_survive = [site]  domain_controllers = [DC1, DC2]', 8).replace('[N1, N2]', '[N1, N2, X1]')}node X1 { memory = 64GB }
+      server DC1 { site = N }  server DC2 { site = S }`),
   );
   expect([mark, verdict]).toEqual(['amber', 'C must survive the loss of site N or site S, which is not tested']);
 });

@@ -3,7 +3,8 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { outageLengthsIn, serviceOfMember } from '../../../src/analysis/failures/applications';
+import { serviceOfMember } from '../../../src/analysis/failures/applications';
+import { downtimesIn } from '../../../src/analysis/failures/caused-outages';
 import { type Fault, faultsKey } from '../../../src/analysis/failures/faults';
 import { type FailureOutcome, FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { doubtsOf, type FailureCell, gravestCellFirst, isTurnedOff } from '../../../src/analysis/grid/cells';
@@ -15,6 +16,7 @@ import { figureNames } from '../../../src/analysis/targets/misses';
 import { checkTargets } from '../../../src/analysis/targets/targets';
 import { isRequired, verifyRequired } from '../../../src/analysis/tolerance/required';
 import { verifyTolerance } from '../../../src/analysis/tolerance/verify';
+import { blockingDoubtOf } from '../../../src/analysis/verdict/doubted-services';
 import { inputOfActions } from '../../../src/cli/commands/common';
 import { type Member, membersBehind } from '../../../src/model/applications';
 import type { Cluster } from '../../../src/model/cluster';
@@ -112,7 +114,7 @@ function missingTargetsAfter(simulator: FailureSimulator, fault: Fault): readonl
 
 /** Returns the services that count as down, and what stays down through them. */
 function membersDownIn(cluster: Cluster, { down, run }: FailureOutcome): readonly Member[] {
-  const outageOf = outageLengthsIn(cluster, run, undefined);
+  const outageOf = downtimesIn(cluster, run, undefined);
   const countsAsDown = (member: Member): boolean =>
     down.some((service) => service === serviceOfMember(cluster, member));
   const through = tableServices(cluster).filter((member) => {
@@ -170,7 +172,7 @@ law('stepping through a cell that needs no administrator shows its downtime', 12
   const tried = spread(byItself, 10);
   for (const cell of tried) {
     const actions = cardOfCell(grid, cell)?.actions ?? [];
-    const outageOf = outageLengthsIn(cluster, simulate(cluster, inputOfActions(actions, '--at')), atRest);
+    const outageOf = downtimesIn(cluster, simulate(cluster, inputOfActions(actions, '--at')), atRest);
     expect(outageOf(cell.service), `${nameOf(cell)}: ${actions.join('; ')}`).toBe(cell.figures.downtime.ms);
   }
   return tried.length;
@@ -189,7 +191,8 @@ law('the patch night is that of maintenance, and is never red', 16, 15, (text) =
     const member = memberOfSubject(cluster, service);
     totals.set(member, (totals.get(member) ?? 0) + (staysDown ? Infinity : ms));
   }
-  const outageAtRestOf = outageLengthsIn(cluster, simulate(cluster, inputOfActions([], '--at')), undefined);
+  const simulator = new FailureSimulator(cluster);
+  const outageAtRestOf = downtimesIn(cluster, simulate(cluster, inputOfActions([], '--at')), undefined);
   const { downLonger = [], missedRtos = [] } = plan.otherStart ?? {};
   for (const [member, total_ms] of totals) {
     if (!member || doubtsOf(cluster).has(member)) continue;
@@ -203,7 +206,9 @@ law('the patch night is that of maintenance, and is never red', 16, 15, (text) =
       continue;
     }
     expect(interruption?.total_ms ?? 0, member.name).toBe(total_ms);
-    expect(interruption?.longest_ms ?? 0, member.name).toBeLessThanOrEqual(total_ms);
+    if (!interruption) continue;
+    const joinedTotalOf = downtimesIn(cluster, simulator.run(interruption.actions), undefined);
+    expect(interruption.longest_ms, member.name).toBeLessThanOrEqual(joinedTotalOf(member));
   }
   for (const { service, tone, figures } of nights) {
     const missed = [...plan.missedRtos, ...missedRtos].find(
@@ -212,7 +217,8 @@ law('the patch night is that of maintenance, and is never red', 16, 15, (text) =
     const longer = downLonger.find(({ member }) => member === service);
     if (missed) expect(figures.downtime.ms, service.name).toBe(Math.max(missed.ms, longer?.ms ?? 0));
     const staysDown = figures.downtime.ms === Infinity;
-    expect(tone, service.name).toBe(missed || staysDown || !plan.isPossible ? 'amber' : 'green');
+    const isDoubted = blockingDoubtOf(cluster, service) !== undefined;
+    expect(tone, service.name).toBe(missed || staysDown || isDoubted || !plan.isPossible ? 'amber' : 'green');
   }
   return nights.length;
 });

@@ -10,6 +10,7 @@ import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { describeCondition } from '../../../src/analysis/failures/wording';
 import { findingsWithoutPurchases } from '../../../src/analysis/rules/rules';
 import { verifyRequired } from '../../../src/analysis/tolerance/required';
+import { designDoubts } from '../../../src/analysis/verdict/doubts';
 import { checkDesign } from '../../../src/checks/check';
 import type { Finding } from '../../../src/language/declaration';
 import type { Cluster } from '../../../src/model/cluster';
@@ -19,7 +20,6 @@ import { groupBy } from '../../../src/util/arrays';
 import { runToEnd } from '../../../src/util/slices';
 import { run } from '../../cli/run';
 import { clusterOf, designOf } from '../../support/design';
-import { readFixture } from '../../support/fixtures';
 import { hasFixedCases, propertyRuns } from '../../support/property-runs';
 import { anyDesign } from '../any-design';
 import { anyDesignWithMistakes } from './any-mistakes';
@@ -57,13 +57,13 @@ function storageGap(text: string): readonly string[] {
   return ['--at', `0s fail storage "${storage.name}"`, '--at', `4m repair storage "${storage.name}"`];
 }
 
-/** Returns the warnings by their codes. */
+/** Returns the warnings and errors by their codes. */
 function warningsOf(text: string): ReadonlyMap<string, readonly Finding[]> {
   const design = designOf(text);
   const found = checkDesign(design);
   const all = [...found, ...runToEnd(findingsWithoutPurchases(design, found))];
   return groupBy(
-    all.filter(({ severity }) => severity === 'warning'),
+    all.filter(({ severity }) => severity === 'warning' || severity === 'error'),
     ({ code }) => code,
   );
 }
@@ -135,7 +135,9 @@ it.each<readonly [string, (text: string) => readonly string[], fc.Arbitrary<stri
       expect(mark, remedy.title).toBe({ green: '√', amber: '!', red: '×', none: '' }[remedy.mark]);
       expect(mark !== '×', remedy.title).toBe(remedy.passes);
       const { open_questions = [] } = await jsonOf(args, changed);
-      if (remedy.passes && open_questions.length > 0) expect(remedy.then, remedy.title).toContain('question');
+      const [doubt] = designDoubts(clusterOf(changed));
+      const gravestDoubt = doubt?.summary ?? (open_questions.length > 0 ? 'question' : '');
+      if (remedy.passes) expect(remedy.then.toLowerCase(), remedy.title).toContain(gravestDoubt.toLowerCase());
       expect(unnamedWarnings(remedy, text, changed), `${remedy.title}\n${fullRemark(remedy)}`).toEqual([]);
       expect(requirementsOf(changed)).toEqual(requirementsOf(text));
       expect(serviceNames(changed)).toEqual(expect.arrayContaining(serviceNames(text)));
@@ -144,8 +146,3 @@ it.each<readonly [string, (text: string) => readonly string[], fc.Arbitrary<stri
     if (hasFixedCases) expect(applied).toBeGreaterThan(0);
   },
 );
-
-it('a remedy counts the questions for which its headline is too long', async () => {
-  const { remedies = [] } = await jsonOf(['targets', '--remedies'], readFixture('remedies/long-headline.hacluster'));
-  expect(remedies[0]?.then).toMatch(/is ignored\. \d+ questions? (?:is|are) open\.$/);
-});

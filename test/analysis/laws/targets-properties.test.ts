@@ -15,7 +15,7 @@ import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { targetStatuses, worstStatus, type TargetStatus } from '../../../src/analysis/recovery/option';
 import { checkTargets } from '../../../src/analysis/targets/targets';
 import { locationKinds } from '../../../src/model/kinds';
-import { totalDuration } from '../../../src/run/outages';
+import { joinedDowntime } from '../../../src/run/joined-outages';
 import { groupBy, sumBy } from '../../../src/util/arrays';
 import { expectCompared } from '../../support/compared';
 import { designOf, clusterOf } from '../../support/design';
@@ -128,7 +128,7 @@ law('a downtime is the sum of its parts, and that of a plain run with the same a
       ({ subject }) => subject.kind === last.kind && subject.name === last.name,
     );
     const simulated = expect(
-      totalDuration(own),
+      joinedDowntime(own),
       `${holder.name}: ${option.actions?.map(writeAction).join('; ') ?? ''}`,
     );
     // A run gets all data back with a repair. A plan does not count on an alternative whose data may be destroyed.

@@ -28,7 +28,8 @@ it('a virtual machine is interrupted until its workloads serve, in the plan and 
   expect(plan.interrupted[0]?.ms).toBeGreaterThan(7_200_000);
   const scenario = maintenanceScenario(cluster, plan);
   expect(scenario).toContain('expect outage of workload Sales below');
-  expect((await run(['test', '-'], design + scenario)).status).toBe(0);
+  // No expectation fails, but the drain cannot move Till.
+  expect((await run(['test', '-'], design + scenario)).stdout).toContain('0 failed, 1 not tested');
 });
 
 it('a role that does not come back misses any RTO', () => {
@@ -43,4 +44,16 @@ group V2 { owner = H1  virtual_machine V2 { memory = 16GB } }
 group V3 { owner = H2  virtual_machine V3 { memory = 12GB } }`);
   const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));
   expect(plan.missedRtos).toMatchObject([{ name: 'V1', ms: Infinity }]);
+});
+
+it.each([
+  ['cannot start', 'group Web { owner = A  virtual_machine Web { memory = 64GB } }', [{ name: 'Shop', ms: Infinity }]],
+  ['has no host', 'virtual_machine Web { memory = 4GB }', []],
+])('if its virtual machine %s, an application is down without the plan too', (_, machine, missed) => {
+  const cluster = clusterOf(`cluster C { version = "2022"  quorum { witness = "cloud" } }
+node A { memory = 32GB }  node B { memory = 32GB }
+${machine}
+application Shop { needs = Web  tier = Top }  tier Top { rto = 10m }`);
+  const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));
+  expect(plan.missedRtos).toMatchObject(missed);
 });

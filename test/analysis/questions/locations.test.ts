@@ -83,7 +83,7 @@ it('a comparison names the questions that only one design has', () => {
 });
 
 it('domain controllers that are elsewhere keep the targets met', () => {
-  const design = designOf(guessingDesign({ domain: '' }));
+  const design = designOf(guessingDesign({ listsDomain: false }));
   const question = { attribute: 'domain_controllers', kind: 'cluster', names: ['C'] };
   const change = answerEdits(design, { ...question, action: 'domainElsewhere', texts: [] });
   const { cluster } = editedDesign(design, 'edits' in change ? change.edits : []);

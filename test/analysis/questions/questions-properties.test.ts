@@ -48,7 +48,7 @@ const anyShortage = fc.oneof<fc.Arbitrary<GuessingOptions>[]>(
   fc.record({ nameRto: seconds(30, 1500) }),
   fc.constantFrom(
     { witness: '//Files/Witness', disasterRto: '30m' },
-    { domain: '' },
+    { listsDomain: false },
     { reconnect: '' },
     { web: 'generation = 2  guest_os = "Windows 11"' },
   ),
@@ -118,9 +118,11 @@ const laws = Object.entries({
     const today = answersOf(design.cluster);
     const survives = today.survives && today.survivedFailures > 0 && today.ofSurvival.length === 0;
     if (survives) expect(answersOf(withCautiousText(design, choice, false).cluster).survives).toBe(true);
-    const meetsTargets = today.met.length > 0 && today.ofTargets.length === 0;
+    const meetsTargets = today.metWithoutDoubt.length > 0 && today.ofTargets.length === 0;
     if (meetsTargets)
-      expect(answersOf(withCautiousText(design, choice).cluster).met).toEqual(expect.arrayContaining(today.met));
+      expect(answersOf(withCautiousText(design, choice).cluster).met).toEqual(
+        expect.arrayContaining(today.metWithoutDoubt),
+      );
     return survives || meetsTargets;
   },
   maintenance(text: string, choice: number): boolean {

@@ -12,7 +12,7 @@ import { runToEnd } from '../../../src/util/slices';
 import { run } from '../../cli/run';
 import { clusterOf, designOf, editedDesign } from '../../support/design';
 import { failuresPageOf } from '../../support/grid';
-import { answersOf, guessingDesign, poolInRacks } from '../../support/questions';
+import { answersOf, guessingDesign, poolInRacks, remoteControllers } from '../../support/questions';
 import { targetsVerdictOf } from '../../support/targets';
 import { tieredDesign } from '../../support/tiered-design';
 
@@ -37,6 +37,8 @@ describe('the open questions of targets', () => {
     ['dynamic memory', growing, ['memory_demand WEB']],
     ['only the virtual machine that would be late', slowBoot, ['boot_time WEB']],
     ['a downtime that is met beside a missed RPO', losingData, ['boot_time WEB']],
+    ['an error in another role', `${slowBoot}group Other { ip_address Spare { address = "10.9.0.9" } }`, ['boot_time WEB']],
+    ['an error in the role that would be late', slowBoot.replace('tier = Web', '$&  ip_address Spare { address = "10.9.0.9" }'), []],
     ['a target that is missed anyway', guessingDesign({ webRto: '1m' }), []],
     ['a workload', guessingDesign({ appRto: '7m', machine: 'boot_time = 1m' }), ['online_time Ledger']],
     ['two guesses that only matter together', slowTogether, ['boot_time APP', 'online_time Ledger']],
@@ -210,7 +212,8 @@ function guestListener(stated: string): string {
     network ${name}LAN { subnet = "10.${subnet}.0.0/24"  site = ${name}  virtual_switches = ["${name}"] }
     node ${name}Host { site = ${name}  memory = 128GB }
     group ${name}SQL { owner = ${name}Host  preferred_owners = [${name}Host]  auto_failback = true  anti_affinity_class_names = ["SQL"]  virtual_machine ${name}SQL { memory = 8GB  reconnect_time = 0s  vhd "//NAS/VMs/${name}.vhdx" } }`;
-  return `cluster C { version = "2022"  auto_balancer_mode = off  domain_controllers = []  quorum { witness = "hosts" } }
+  return `cluster C { version = "2022"  auto_balancer_mode = off  domain_controllers = [AD1, AD2]  quorum { witness = "hosts" } }
+    ${remoteControllers}
     network Heartbeat { role = cluster }
     ${site('East', 1)}
     ${site('West', 2)}
@@ -375,19 +378,19 @@ describe('a virtual machine in two sites', () => {
   const subnets = 'network One { subnet = "10.1.0.0/24" }  network Two { subnet = "10.2.0.0/24" }';
   // prettier-ignore
   it.each([
-    ['two subnets', 'domain_controllers = []', subnets, '', ['site']],
-    ['two subnets, and owners in one site', 'domain_controllers = []', subnets, 'possible_owners = [A, A2]', []],
-    ['a subnet for only one of the sites', 'domain_controllers = []', subnets.replace('{', '{ site = X'), '', ['site']],
-    ['a node that lists its networks', 'domain_controllers = []', `${subnets}  node B3 { site = Y  networks = [Two] }`, '', ['site']],
-    ['one subnet', 'domain_controllers = []', 'network One', '', []],
+    ['two subnets', 'domain_controllers = [DC]', subnets, '', ['site']],
+    ['two subnets, and owners in one site', 'domain_controllers = [DC]', subnets, 'possible_owners = [A, A2]', []],
+    ['a subnet for only one of the sites', 'domain_controllers = [DC]', subnets.replace('{', '{ site = X'), '', ['site']],
+    ['a node that lists its networks', 'domain_controllers = [DC]', `${subnets}  node B3 { site = Y  networks = [Two] }`, '', ['site']],
+    ['one subnet', 'domain_controllers = [DC]', 'network One', '', []],
     ['no domain controller', '', 'network One', '', ['domain_controllers']],
   ])('with %s', (_, domain, networks, owners, expected) => {
     const { ofSurvival, ofTargets } = answersOf(
       clusterOf(`cluster C { version = "2022"  ${domain}  quorum { witness = "//NAS/W"  local_account = true }  witness_site = Z }
-        site X  site Y  site Z  ${networks}  defaults { node { memory = 64GB } }  tier T { rto = 15m }
+        site X  site Y  site Z  server DC { site = Z }  ${networks}  defaults { node { memory = 64GB } }  tier T { rto = 15m }
         node A { site = X }  node A2 { site = X }  node B { site = Y }  node B2 { site = Y }
         group Web { owner = A  tier = T  virtual_machine Web { memory = 4GB  ${owners}  vhd "C:/ClusterStorage/V/Web.vhdx" } }
-        storage InX { site = X  nodes = [A, A2] }  storage InY { site = Y  nodes = [B, B2] }
+        storage InX { site = X  nodes = [A, A2] }  storage InY { site = Y  nodes = [B, B2${networks.includes('B3') ? ', B3' : ''}] }
         disk CSV { storage = InX  shared_volume = true  volume "C:/ClusterStorage/V"  replica InY }`),
     );
     expect([ofSurvival, ofTargets.map(({ attribute }) => attribute)]).toEqual([[], expected]);
@@ -417,6 +420,8 @@ describe('a guest cluster in two sites', () => {
     const change = question && answerEdits(design, { ...question, action: 'setValue', texts: [text] });
     const answered = editedDesign(design, change && 'edits' in change ? change.edits : []);
     expect(answered.cluster.servers.all.map(({ name, values }) => [name, values.site?.name])).toEqual([
+      ['AD1', 'North'],
+      ['AD2', 'South'],
       ['Files', site],
     ]);
     expect(askedIn(answered)).toEqual([]);
@@ -479,13 +484,13 @@ describe('an application that stays down while every role runs', () => {
   // prettier-ignore
   it.each([
     ['S1', '--kinds node', 0, /^C survives any one node\.\n/],
-    ['S1', '--kinds node,server', 1, /^C survives any one node, but Shop stays down after the loss of S1\.\n/],
+    ['S1', '--kinds node,server', 1, /^C does not survive the loss of S1: Shop can stay down\.\n/],
     ['(S1 or S2)', '--kinds server', 0, /^C survives any one server\.\n/],
-    ['(S1 or S2)', '--kinds server --failures 2', 1, /, but Shop stays down after the loss of S1 and S2 together\.\n/],
-    ['(S1 or S2)', '--kinds server --failures 2 --ordered', 1, /, but Shop stays down after the loss of S1, then S2\.\n/],
-  ])('needs %s: verify --strict %s exits with %i', async (needs, options, status, expected) => {
+    ['(S1 or S2)', '--kinds server --failures 2', 1, /^C does not survive the loss of S1 and S2 together: Shop can stay down\.\n/],
+    ['(S1 or S2)', '--kinds server --failures 2 --ordered', 1, /^C does not survive the loss of S1, then S2: Shop can stay down\.\n/],
+  ])('needs %s: verify %s exits with %i', async (needs, options, status, expected) => {
     const text = `${tieredDesign().replace('WEB and DB', `WEB and ${needs}`)}server S1\nserver S2\n`;
-    const outcome = await run(['verify', '-', '--strict', ...options.split(' ')], text);
+    const outcome = await run(['verify', '-', ...options.split(' ')], text);
     expect(outcome.stdout).toMatch(expected);
     expect(outcome.status).toBe(status);
   });

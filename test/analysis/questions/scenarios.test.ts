@@ -1,16 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { judgeSimulation } from '../../../src/analysis/result/verdict';
 import { runScenario } from '../../../src/analysis/scenarios';
 import { scenarioQuestionViews } from '../../../src/presentation/questions/scenarios';
 import { scenarioVerdict } from '../../../src/presentation/side-bar/verdicts';
 import { runToEnd } from '../../../src/util/slices';
 import { run } from '../../cli/run';
 import { clusterOf } from '../../support/design';
-import { guessingDesign as designWith, type GuessingOptions } from '../../support/questions';
-
-/** Storage Replica needs a domain, and a scenario proves nothing if the design says that there is none. */
-function guessingDesign(options: GuessingOptions = {}): string {
-  return `${designWith({ domain: 'domain_controllers = [AD]', ...options })}server AD { boot_time = 1m }\n`;
-}
+import { guessingDesign } from '../../support/questions';
+import { runOf } from '../../support/result';
 
 const withScenario = (design: string, expectation: string, action = 'fail node E'): string =>
   `${design}scenario Loss {\n  at 0s ${action}\n  expect ${expectation}\n}\n`;
@@ -40,14 +37,14 @@ describe('the open questions of a scenario', () => {
     ['a stated boot time', withScenario(guessingDesign({ machine: 'boot_time = 1m' }), 'outage of WEB below 7m'), []],
     ['a name that changes its subnet', withScenario(usual, 'outage of AG below 5m'), ['reconnect_time']],
     ['a virtual machine that changes its subnet', withScenario(guessingDesign({ reconnect: '' }), 'outage of WEB below 1h'), ['reconnect_time']],
-    ['no listed domain controller', withScenario(guessingDesign({ domain: '' }), 'cluster running'), ['domain_controllers']],
-    ['no listed domain controller, if the other node fails', withScenario(guessingDesign({ domain: '' }), 'cluster running', 'fail node W'), ['domain_controllers']],
+    ['no listed domain controller', withScenario(guessingDesign({ listsDomain: false }), 'cluster running'), ['domain_controllers']],
+    ['no listed domain controller, if the other node fails', withScenario(guessingDesign({ listsDomain: false }), 'cluster running', 'fail node W'), ['domain_controllers']],
     ['a node that is repaired', withScenario(usual, 'node E up within 2m', 'fail node E\n  at 1h repair node E'), ['boot_time']],
     ['a server that is repaired', withScenario(`${usual}server NAS\napplication Files { needs = NAS }\n`, 'outage of Files below 62m', 'fail server NAS\n  at 1h repair server NAS'), ['boot_time']],
-    ['a name that waits for a virtual machine', withScenario(guessingDesign({ domain: '', name: 'reconnect_time = 0s' }).replace('"account"', '"//NAS/W"  local_account = true'), 'outage of AG below 3m'), ['domain_controllers']],
+    ['a name that waits for a virtual machine', withScenario(guessingDesign({ listsDomain: false, name: 'reconnect_time = 0s' }).replace('"account"', '"//NAS/W"  local_account = true'), 'outage of AG below 3m'), ['domain_controllers']],
     ['a name that has moved to the node of a virtual machine', withScenario(named, 'outage of Files below 2m', 'move group Files to B\n  at 10m fail node B'), ['domain_controllers']],
-    ['a witness share, if the first site fails', withScenario(shareWitness, 'cluster running', 'fail site East'), ['witness_site', 'site']],
-    ['a witness share, if the second site fails', withScenario(shareWitness, 'cluster running', 'fail site West'), ['witness_site', 'site']],
+    ['a witness share, if the first site fails', withScenario(shareWitness, 'cluster running', 'fail site East'), ['witness_site']],
+    ['a witness share, if the second site fails', withScenario(shareWitness, 'cluster running', 'fail site West'), ['witness_site']],
     ['subnets without a site', withScenario(unplaced, 'outage of AG below 1h'), ['site']],
     ['subnets without a site, if nothing moves', withScenario(unplaced, 'no outage of AG', 'fail witness'), []],
     ['an expectation that fails', withScenario(guessingDesign({ nodeGb: 43 }), 'no outage of WEB'), []],
@@ -74,7 +71,9 @@ describe('the open questions of a scenario', () => {
   });
 
   it('make its row in the side bar amber', () => {
-    expect(scenarioVerdict({ expectations: 1, failed: [], questions: questionsOf(asking) })).toMatchObject({
+    const questions = questionsOf(asking);
+    const { mark } = judgeSimulation(...runOf(usual, 'at 0s fail node E; expect outage of WEB below 7m'), questions);
+    expect(scenarioVerdict({ mark, expectations: 1, failed: [], questions })).toMatchObject({
       tone: 'warning',
       description: 'passed, with 1 open question',
     });

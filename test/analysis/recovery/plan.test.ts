@@ -208,7 +208,7 @@ describe('what reads the plan', () => {
     [vm('A', 'Live', 'tier = Gold  starts_after = [F]') + diskRole('protected_by = [Daily]'), '', 'It cannot start before F is back.'],
     [vm('A', 'Daily', 'tier = Gold') + server('mttr = 20h'), '', 'site Main is replaced: 20 h'],
     [`${vm('A')}server S { site = Away  mttr = 1m }\napplication App { needs = S or A  tier = Gold }`, 'domain_controllers = [A]', 'Gold  unknown'],
-    [`${vm('A', 'Daily', 'tier = T')}tier T { rto = 1h  rpo = 1d  disaster_rto = 1h }`, '', 'if site Main is lost. Targets are also missed if Array fails.'],
+    [`${vm('A', 'Daily', 'tier = T')}tier T { rto = 1h  rpo = 1d  disaster_rto = 1h }`, '', 'if site Main is lost.\nTargets are also missed if Array fails.'],
     [server('mttr = 1h') + at('//S/s/b.vhdx', 'protected_by = [Daily]  tier = Rest'), 'domain_controllers = [S]', 'Set protected_by in the server.'],
     [`${server('mttr = 1h')}application Files { needs = S  tier = Rest }`, '', 'or data_size = 0GB if it holds no data.'],
   ])('the answer %#', (text, settings, expected) => {

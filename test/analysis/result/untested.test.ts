@@ -35,9 +35,9 @@ it.each([
 it.each([
   ['subnet = "10.0.0.0/24"', 'all services serving', undefined],
   ['', 'all services serving', undefined],
-  ['subnet = "10.0.0.0/16"', 'all services serving', 'may_not_start'],
-  ['subnet = "10.0.0.0/16"', 'no outage of Web', 'may_not_start'],
-  ['subnet = "10.0.0.0/16"', 'Web online on A', 'may_not_start'],
+  ['subnet = "10.0.0.0/16"', 'all services serving', 'doubt'],
+  ['subnet = "10.0.0.0/16"', 'no outage of Web', 'doubt'],
+  ['subnet = "10.0.0.0/16"', 'Web online on A', 'doubt'],
   ['subnet = "10.0.0.0/16"', 'no outage of ERP', undefined],
   ['subnet = "10.0.0.0/16"', 'cluster running', undefined],
 ])('10.0.0.5/24 in a network with %j | %s | %s', (subnet, expectation, expected) => {

@@ -41,11 +41,11 @@ it.each([
   ['one node in a site',     design('ABA', 'different_fault_domain'),     [['affinity/unsatisfiable', soften]]],
   ['two nodes in each site', design('ABAB', 'different_fault_domain'),    []],
   ['the loss of a site',     design('ABAB', 'different_fault_domain', machine, 'must_survive = [site]'), [['design/not-tolerant', soften]]],
-])('warns of a strict rule that keeps a role offline, and each fix ends that: %s', (_, text, expected) => {
+])('reports a strict rule that keeps a role offline, and each fix ends that: %s', (_, text, expected) => {
   const document = createDocument('test.hacluster', text);
   const findings = findingsOf(document);
   expect(findings.map(({ code, fixes }) => [code, ...fixes.map(({ title }) => title)])).toEqual(expected);
-  expect(findings.filter(({ severity }) => severity !== 'warning')).toEqual([]);
+  for (const { severity } of findings) expect(severity).toBe(text.includes('must_survive') ? 'error' : 'warning');
   for (const { edits } of findings.flatMap(({ fixes }) => fixes))
     expect(findingsOf(createDocument('test.hacluster', applyEdits(document, edits)))).toEqual([]);
 });

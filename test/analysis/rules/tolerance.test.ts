@@ -233,7 +233,7 @@ group VM2 { owner = A  virtual_machine VM2 { memory = 4GB  vhd "C:\ClusterStorag
     [
       'an NLB cluster with too few hosts, although another rule warns about it',
       `${small('')}\ngroup VM2 { owner = A  virtual_machine VM2 { memory = 4GB  state = off } }\nnlb_cluster Web { members = [VM1, VM2]  minimum = 2 }`,
-      ['design/not-tolerant warning'],
+      ['design/not-tolerant error'],
     ],
     ['too many combinations to check', `${small('tolerates = 5')}\n${many}`, ['design/not-verified info']],
     [

@@ -25,7 +25,7 @@ defaults { group { protected_by = [Daily] } }
 `;
 const inMachine = (system: string, repository: string): string => `${withoutSites}storage Box { mttr = 1h }
 disk Away { storage = Box  shared_volume = true  volume "C:/ClusterStorage/Away" }
-group Vault { virtual_machine Vault { memory = 4GB
+group Vault { protected_by = []  virtual_machine Vault { memory = 4GB
   vhd "C:/ClusterStorage/${system}/system.vhdx" { size = 50GB }
   vhd "C:/ClusterStorage/${repository}/backups.vhdx" { size = 2TB } } }`;
 const slowRestore = (speed: string, size: string): string =>
@@ -68,9 +68,9 @@ it.each([
   ['rounds a lower bound down', edited(design, ['Mirror, ', ''], ['restore_speed = 1Gbps', '']), /at least 1 d {2}/],
   ['offers a faster restore before hardware', slowRestore('100Mbps', '200GB'), /help:\n +- Restore from Daily at 1 Gbps[^]*Hyper-V Replica/],
   ['counts a very fast restore as hardware', slowRestore('2Gbps', '12TB'), /Hyper-V Replica[^]*Restore from Daily at 25 Gbps/],
-  ['doubts a destination that may be the lost storage', `${edited(withoutSites, ['Vault', 'Array'])}server Array`, /^Records may miss its targets.* The destination Array of Daily is the name of several/],
+  ['doubts a destination that may be the lost storage', `${edited(withoutSites, ['Vault', 'Array'])}server Array`, /^Records may miss its targets.*\nThe destination Array of Daily is the name of several/],
   ['trusts a destination whose namesake is left', `${withoutSites}server Vault\nstorage Vault`, /^Records meets/],
-  ['finds the backups of a destroyed VM', inMachine('One', 'Away'), /^Records may miss its targets.* The largest disk of Vault is left(?![^]*Vault is lost)/],
+  ['finds the backups of a destroyed VM', inMachine('One', 'Away'), /^Records may miss its targets.*\nThe largest disk of Vault is left(?![^]*Vault is lost)/],
   ['loses them with its largest disk', inMachine('Away', 'One'), /^Records cannot be recovered[^]*backup on Vault is lost/],
   ['restores from a VM that is left', inMachine('Away', 'Away'), /^Records meets/],
   ['requires the data of a server', withLab('and Lab', 'data_size = 1TB'), /require:[^]*- Lab still has its data after a failure and its repair/],
@@ -78,8 +78,8 @@ it.each([
   ['but not of an empty one', withLab('and Lab', 'data_size = 0GB'), /^(?![^]*still has)[^]*Lab is repaired/],
   ['or of an alternative', withLab('or Lab', 'data_size = 1TB'), /^(?![^]*still has)Records meets/],
   ['names a pass-through disk', withRawDisk, /no copy is left. Mirror cannot copy the pass-through disk Raw of SQL/],
-  ['lets the replicas grow', growing, /^Records meets.*the replicas would need 30 GB of memory on Spare, which has 24 GB/],
-  ['is silent if they still fit', edited(growing, ['24GB', '30GB']), /^Records meets(?!.*growth)/],
+  ['lets the replicas grow', growing, /^Records meets.*\n.*the replicas would need 30 GB of memory on Spare, which has 24 GB/],
+  ['is silent if they still fit', edited(growing, ['24GB', '30GB']), /^Records meets.*\n(?!.*growth)/],
   ['names the reaction time once', design, /^(?!(?:[^]*has done the manual){2})[^]*within 1 h of the failure. That is the default of reaction_time/],
   ['names what forced quorum would not overcome', inTwoSites(onlyController), /Until a repair, Role stays down: no domain controller is available/],
   ['adds a domain controller', controllerInNorth, /Add a domain controller in South.\s+Then: ERP meets/],

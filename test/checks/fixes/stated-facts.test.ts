@@ -1,7 +1,8 @@
 /** Fixes put a fact where it counts, and leave a choice to the user. */
 import { expect, it } from 'vitest';
+import { ignoredValues } from '../../../src/analysis/verdict/doubts';
 import { fixAll } from '../../../src/checks/fix';
-import { unusedDefaults, ignoredValues } from '../../../src/checks/ignored-values';
+import { unusedDefaults } from '../../../src/checks/ignored-values';
 import { createDocument } from '../../../src/language/document';
 import { readDesign } from '../../../src/model/design';
 import { clusterOf, documentOf, editedDesign } from '../../support/design';

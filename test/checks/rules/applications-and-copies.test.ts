@@ -5,6 +5,12 @@ import { errorsOf, findingOf, findingsOf, fixed, fixText, offsetsOf, unmark } fr
 const replication = `${allProtected}«replication Copy» { destination = NAS }`;
 const toStandby = `${allProtected}replication Copy { destination = Standby }\nserver Standby`;
 const apart = 'affinity_rule R { kind = different_node  groups = [WEB1, WEB2] }';
+const backedUp = (destination: string, disk: string, vhd: string): string =>
+  shop(
+    `backup Copy { destination = ${destination} }\nstorage Vault\ndisk Backups { storage = Vault  ${disk} }`,
+    'protected_by = [Copy]',
+    String.raw`vhd "C:\ClusterStorage\Volume1\4.vhdx" { ${vhd} }`,
+  );
 const inScenario = (line: string): string =>
   shop(`application A { needs = DB }\nscenario S {\n  ${line}\n}`, '', 'workload Orders');
 
@@ -38,6 +44,13 @@ const rows: Readonly<Record<string, readonly (readonly [design: string, words?: 
     [shop(`${replication}\nguest_cluster G { members = [WEB1, WEB2] }`), 'WEB1 and WEB2'],
     [shop(`${replication}\ngroup Jobs { generic_service Job }`), 'Jobs'],
     [shop(`${allProtected}backup Copy { destination = NAS }\ngroup Jobs { generic_service Job }`)],
+  ],
+  'copy/destination-too-small': [
+    [backedUp('«Vault»', 'size = 100GB', 'size = 101GB'), 'copies 101 GB, but the disks of Vault have only 100 GB'],
+    [backedUp('Vault', 'size = 100GB', 'size = 100GB')],
+    [backedUp('Vault', 'size = 100GB', 'size = 500GB  used_size = 90GB')],
+    [backedUp('Vault', '', 'size = 500GB')],
+    [backedUp('NAS', 'size = 100GB', 'size = 500GB')],
   ],
   'copy/too-little-memory': [
     [shop(`${toStandby} { memory = «47GB» }`), 'need 48 GB of memory, but Standby has 47 GB'],

@@ -63,7 +63,12 @@ const rows: readonly Row[] = [
     'address = "FD00:A::7"  network = Six',
     'address = "10.0.9.7"',
   ].map((text): Row => ({ code: outside, what: `not with ${text}`, text: addressOf(text) })),
-  { code: outside, what: 'not if the address cannot be read', text: addressOf('address = "dhcp"  network = LAN') },
+  {
+    code: outside,
+    what: 'not if the address cannot be read',
+    besides: 'value/malformed',
+    text: addressOf('address = "dhcp"  network = LAN'),
+  },
 
   {
     code: plugged,

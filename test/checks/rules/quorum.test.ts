@@ -145,7 +145,7 @@ const rows: readonly Row[] = [
   {
     code: 'quorum/model-unsuitable',
     what: 'a guest cluster is named',
-    text: `${design('2025', 'quorum { model = node_and_cloud_majority  witness = "w" }', 3)}${[1, 2, 3]
+    text: `${design('2025', 'quorum { model = node_and_cloud_majority  witness = "account" }', 3)}${[1, 2, 3]
       .map((number) => `group V${number} { owner = N${number}  virtual_machine V${number} { memory = 1GB } }\n`)
       .join('')}guest_cluster G { members = [V1, V2, V3]  quorum { model = «node_majority» } }\n`,
     says: ['Guest cluster G has 3 nodes and no witness: a second node failure may stop it.'],

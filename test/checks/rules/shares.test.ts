@@ -72,6 +72,7 @@ const dependencies: readonly Row[] = [
   {
     code: 'dependency/redundant',
     what: 'not the disk of a file share, although its file server depends on it',
+    besides: 'storage/folder-unavailable',
     text: `${base}group FS {
   physical_disk LUN1
   ip_address IP

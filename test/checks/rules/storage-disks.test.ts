@@ -186,6 +186,12 @@ const rows: readonly Row[] = [
   },
   {
     code: 'storage/volume-overfull',
+    what: 'a dynamic disk that already holds more than is left',
+    text: sized('kind = dynamic  used_size = 45GB', '«100GB»'),
+    says: ['need 105 GB, but it has only 100 GB'],
+  },
+  {
+    code: 'storage/volume-overfull',
     what: 'the parent of a checkpoint takes space, too',
     text: `${sized('', '«120GB»')}virtual_machine X { memory = 1GB  vhd "F:\\x.avhd" { kind = differencing  parent = "F:\\x.vhd"  size = 10GB } }\n`,
     says: ['can grow to 130 GB'],
@@ -198,6 +204,7 @@ const rows: readonly Row[] = [
   {
     code: 'storage/volume-overfull',
     what: 'a file that two virtual machines use counts once',
+    besides: 'storage/file-attached-twice',
     text: `${sized('', '120GB')}virtual_machine X { memory = 1GB  vhd "F:\\vm1\\OS.vhd" { size = 60GB } }\n`,
   },
 

@@ -21,10 +21,10 @@ function expand(text: string): string {
 /** design, with the finding marked | severity | text after its first fix */
 const tables: Readonly<Record<string, string>> = {
   'value/malformed': String.raw`
-    ip X(«"10.0.0.511"») | warning | "10.0.0.51"
-    ip X(«"10.0.0.260"») | warning
-    ip X(«"10.0,0.5/24"») | warning | "10.0.0.5"
-    ip X(«"fd00:::1"») | warning
+    ip X(«"10.0.0.511"») | error | "10.0.0.51"
+    ip X(«"10.0.0.260"») | error
+    ip X(«"10.0,0.5/24"») | error | "10.0.0.5"
+    ip X(«"fd00:::1"») | error
     ip X("fd00::1")
     network N { subnet = «"10.1.1/24"» } | warning | "10.1.1.0/24"
     network N { subnet = «"10.1.2.0/255.255.254.0"» } | warning | "10.1.2.0/23"
@@ -41,17 +41,18 @@ const tables: Readonly<Record<string, string>> = {
     node "HV-01.corp.contoso.com" { memory = 8GB }
     node C { memory = 8GB  local_volumes = ["C:", «"D"»] } | warning | ["C:", "D:"]
     disk D { storage = SAN  volume «"F"» } | warning | "F:"
-    vm X(memory = 1GB  vhd «"~\a?.vhdx"») | warning | \a.vhdx
-    vm X(memory = 1GB  vhd «"~\a.vmdk"») | warning | \a.vhdx
+    vm X(memory = 1GB  vhd «"~\a?.vhdx"») | error | \a.vhdx
+    vm X(memory = 1GB  vhd «"~\a.vmdk"») | error | \a.vhdx
     vm X(memory = 1GB  vhd "\\?\Volume{1}\a.AVHDX")`,
   'value/duplicate': String.raw`
-    ip X("10.0.0.5") ip Y(«"10.0.0.5"») ip Z("10.0.0.6") | warning | "10.0.0.7"
-    ip X("10.0.0.254") ip Y(«"10.0.0.254"») | warning
-    ip X("fd00::5") ip Y(«"FD00:0::5"») | warning | "fd00::6"
-    name X("X") name Y(«"x"») | warning | "Y"
-    name X(«"DC"») server DC | warning | "X"
-    name X(«"Lab"») | warning | "X"
+    ip X("10.0.0.5") ip Y(«"10.0.0.5"») ip Z("10.0.0.6") | error | "10.0.0.7"
+    ip X("10.0.0.254") ip Y(«"10.0.0.254"») | error
+    ip X("fd00::5") ip Y(«"FD00:0::5"») | error | "fd00::6"
+    name X("X") name Y(«"x"») | error | "Y"
+    name X(«"DC"») server DC | error | "X"
+    name X(«"Lab"») | error | "X"
     group "Cluster Group" { network_name N { computer_name = "Lab" } }
+    ip X("10.0.0.5") group Y { state = offline  ip_address Y { address = «"10.0.0.5"» } } | warning | "10.0.0.6"
     node A { memory = 8GB }
     disk D { storage = SAN  lun = «1» } | info | lun = 2
     storage S  disk D { storage = S  lun = 1 }
@@ -75,18 +76,18 @@ const tables: Readonly<Record<string, string>> = {
     switch S { mtbf = «36m»  mttr = 8h } | warning | 1080d`,
   'value/exceeds-other': String.raw`
     switch S { mtbf = 8h  mttr = «900d» } | warning | mtbf = 900d  mttr = 8h
-    vm X(memory = 8GB  minimum_memory = «16GB»  maximum_memory = 4GB) | warning | 4GB  maximum_memory = 16GB
-    vm X(memory = 8GB  minimum_memory = «512GB») | warning | 512MB
+    vm X(memory = 8GB  minimum_memory = «16GB»  maximum_memory = 4GB) | error | 4GB  maximum_memory = 16GB
+    vm X(memory = 8GB  minimum_memory = «512GB») | error | 512MB
     vm X(memory = 8GB  maximum_memory = 16GB  memory_demand = «28GB») | warning | 28GB  memory_demand = 28GB
     vm X(memory = 8GB  minimum_memory = 8GB  maximum_memory = 8GB)
-    defaults { virtual_machine { maximum_memory = «4GB» } } vm X(memory = 8GB) vm Y(memory = 8GB) | warning | maximum_memory = 8GB
+    defaults { virtual_machine { maximum_memory = «4GB» } } vm X(memory = 8GB) vm Y(memory = 8GB) | error | maximum_memory = 8GB
     vm X(memory = 1GB  vhd "~\a.vhdx" { size = 900MB  used_size = «700GB» }) | warning | 900GB
     vm X(memory = 1GB  vhd "~\a.vhdx" { size = 100GB  used_size = 101GB })`,
   'network/address-unusable': `
-    ip X(«"10.0.0.255"») | warning | "10.0.0.10"
-    ip X(«"10.0.0.0"») | warning | "10.0.0.10"
+    ip X(«"10.0.0.255"») | error | "10.0.0.10"
+    ip X(«"10.0.0.0"») | error | "10.0.0.10"
     network N { subnet = "10.1.0.0/23" } ip X("10.1.0.255")
-    network N { } ip X(«"127.0.0.1"») | warning
+    network N { } ip X(«"127.0.0.1"») | error
     ip X("10.0.0.5"  prefix_length = «16») | warning | = 24
     ip X("10.0.0.5"  prefix_length = 32)`,
   'network/address-outside-subnet': `ip X("10.9.0.5"  network = «LAN») | error | "10.0.0.5"`,
@@ -105,10 +106,12 @@ const tables: Readonly<Record<string, string>> = {
     network N { speed = «100Mbps» } vm X(memory = 1GB) | info | 100Gbps
     network N { speed = 100Mbps }`,
   'storage/file-attached-twice': String.raw`
-    vm X(memory = 1GB  vhd «"~\Y\os.vhdx"») vm Y(memory = 1GB  vhd "~\\Y\\os.vhdx") | warning | \X\os.vhdx
-    vm X(memory = 1GB  vhd "~\os.vhdx"  vhd «"~\os.vhdx"») | warning | os2.vhdx
+    vm X(memory = 1GB  vhd «"~\Y\os.vhdx"») vm Y(memory = 1GB  vhd "~\\Y\\os.vhdx") | error | \X\os.vhdx
+    vm X(memory = 1GB  vhd "~\os.vhdx"  vhd «"~\os.vhdx"») | error | os2.vhdx
     vm X(vhd "~\x.vhdx"  vhd "~\d.vhdx") vm Y(vhd "~\y.vhdx"  vhd «"~\d.vhdx"») | info | d2.vhdx
     vm X(vhd "~\x.vhdx"  vhd "~\d.vhdx") vm Y(vhd "~\y.vhdx"  vhd "~\d.vhdx") guest_cluster G { members = [X, Y] }
+    vm X(vhd "~\a.vhdx") vm Y(state = off  vhd «"~\a.vhdx"») | warning | a2.vhdx
+    vm X(vhd "~\a.vhdx") vm Y(vhd «"~\a.vhdx"») guest_cluster G { members = [X, Y] } | warning | a2.vhdx
     vm X(vhd "~\d.vhds") vm Y(vhd "~\d.vhds")
     virtual_machine X { host = A  vhd "C:\a.vhdx" } virtual_machine Y { host = B  vhd "C:\a.vhdx" }`,
   'storage/volume-overfull': String.raw`
@@ -117,15 +120,16 @@ const tables: Readonly<Record<string, string>> = {
     disk D { storage = SAN  size = 70GB  volume "F:" } vm X(memory = 16GB  vhd "~\a.vhdx"  vhd "F:\a.vhdx" { size = 64GB })`,
   'vm/offline-turns-off': `vm X(memory = 1GB  offline_action = «turn_off») | info | = save`,
   'vm/settings-conflict': String.raw`
-    vm X(memory = 1GB  generation = 2  vhd «"~\a.vhd"») | warning | a.vhdx
+    vm X(memory = 1GB  generation = 2  vhd «"~\a.vhd"») | error | a.vhdx
     vm X(memory = 1GB  vhd "~\a.vhd")
     vm X(memory = 1GB  generation = 1  vhd "~\a.vhdx" { size = «3TB» }) | info
-    vm X(memory = 2GB  minimum_memory = «1GB»  maximum_memory = 4GB  assigned_devices = ["GPU"]) | warning | 2GB  assigned
+    vm X(memory = 2GB  minimum_memory = «1GB»  maximum_memory = 4GB  assigned_devices = ["GPU"]) | error | 2GB  assigned
+    vm X(memory = 2GB  maximum_memory = «4GB»  assigned_devices = ["GPU"]) | warning | 2GB  assigned
     vm X(memory = 1GB  offline_action = «save»  assigned_devices = ["GPU"]) | warning | shut_down_forced
     vm X(memory = 1GB  assigned_devices = ["GPU"])
     vm X(memory = 4GB  generation = «1»  guest_os = "Windows 11") | warning | generation = 2
     vm X(memory = 4GB  guest_os = "Windows 11")
-    defaults { virtual_machine { generation = 2 } } vm X(memory = 4GB  guest_os = «"Windows Server 2008 R2"») | warning | generation = 1
+    defaults { virtual_machine { generation = 2 } } vm X(memory = 4GB  guest_os = «"Windows Server 2008 R2"») | error | generation = 1
     vm X(memory = 4GB  processors = «8»  guest_os = "Windows 7") | warning | processors = 4
     vm X(memory = «256MB»  guest_os = "Windows Server 2022") | warning | 256GB
     vm X(memory = 256MB  guest_os = "Debian 12")`,

@@ -186,6 +186,7 @@ virtual_machine C { memory = 500TB }\n`,
   {
     code: 'vm/switch-without-network',
     what: 'not for a switch that no node has, which another rule reports',
+    besides: 'vm/switch-missing',
     text: `${machineOf(`${good}\n    virtual_switches = ["Lab"]`).replace(fabric, switches)}${outside}`,
   },
   {

@@ -57,9 +57,9 @@ it.each([
   ]);
 });
 
-it.each(['verify', 'targets'])('%s has a condition if the design lacks the domain that it needs', async (command) => {
+it.each(['verify', 'targets'])('%s names the error if the design lacks the domain that it needs', async (command) => {
   const design = edited(harbor, ['version', 'domain_controllers = []  version']);
-  expect(await outputOf(command, design)).toMatch(/^[^.]* if all roles can start/);
+  expect(await outputOf(command, design)).toMatch(/^.*luster Harbor has an error\.\n.* there is no domain/);
 });
 
 it('targets blames the domain, and not a replica whose failover would not help', async () => {

@@ -128,13 +128,13 @@ describe('hacluster capacity', () => {
       'the placement that they need, and the number without it',
       smallDesign(3, ['48@H1']),
       ['--vm-memory', '8GB'],
-      /, 7 more .* This needs a certain placement: 1 on H1 and 6 on H3\. If the cluster places them, 3 fit\.$/m,
+      /, 7 more .*\nThis needs a certain placement: 1 on H1 and 6 on H3\. If the cluster places them, 3 fit\. Why not 8\?/,
     ],
     [
       'on which nodes a further virtual machine fits',
       smallDesign(3, ['24@H1', '24@H1']),
       ['--vm-memory', '32GB'],
-      /^On today’s nodes, .* Put (?:it|the first) on H2 or H3\.$/m,
+      /^On today’s nodes, .*\nPut (?:it|the first) on H2 or H3\. Why not 2\?/,
     ],
     [
       'first whether the nodes are enough',

@@ -68,6 +68,7 @@ Settings: 25 the same, 1 different.
     const { stdout } = await run(['compare', design, changed, '--format', 'json']);
     expect(JSON.parse(stdout)).toEqual({
       version: 1,
+      verdict: { mark: 'red', passes: false, headline: 'new.hacluster is less safe than old.hacluster.', doubts: [] },
       safer: 'a',
       same: 25,
       complete: true,
@@ -120,7 +121,12 @@ Settings: 25 the same, 1 different.
   it('compares a design with the cluster that it was imported from', async () => {
     const imported = put(folder, 'imported.hacluster', (await run(['import', snapshot])).stdout);
     const { status, stdout } = await run(['compare', imported, snapshot]);
-    expect([status, stdout]).toEqual([0, expect.stringMatching(/^Settings: \d+ the same, 0 different\.\n$/)]);
+    expect([status, stdout]).toEqual([
+      0,
+      expect.stringMatching(
+        /^No setting differs, but the state of the witness is unknown\.\n[^]*\nSettings: \d+ the same, 0 different\.\n$/,
+      ),
+    ]);
     const resources = machineResources('SQL', { PossibleOwners: ['HV01'] });
     const real = put(folder, 'real.json', JSON.stringify(collected({ Resources: resources })));
     expect((await run(['compare', imported, real])).stdout).toMatch(
@@ -136,7 +142,13 @@ Settings: 25 the same, 1 different.
       await run(['compare', file, snapshot]),
       await run(['compare', file, snapshot, '--format', 'json']),
     ];
-    expect(text.stdout.replace(/\d+ the same/, 'N the same')).toBe(`Not in the snapshot:
+    expect(text.stdout.replace(/\d+ the same/, 'N the same'))
+      .toBe(`No setting differs, but not all are compared. The state of the witness is unknown.
+
+Other doubts:
+  - The state of LAN, Heartbeat and Cluster Disk 2 is unknown.
+
+Not in the snapshot:
   switch ToR
   server DC
   storage South
@@ -158,7 +170,7 @@ Settings: N the same, 4 not compared. The cluster may differ in what is not in t
       soundDesign.replace(/(virtual_machine "VM2" \{\s+memory\s+= )\w+/, '$1900GB'),
     );
     expect((await run(['compare', design, large])).stdout).toMatch(
-      /^large\.hacluster is less safe than old\.hacluster\.\nIn it, VM2 does not run even without a failure;/,
+      /^large\.hacluster is less safe than old\.hacluster\.\nIn large\.hacluster, virtual machine VM2 has an error\..*\nIn it, VM2 does not run even without a failure;/,
     );
   });
 
@@ -170,7 +182,7 @@ Settings: N the same, 4 not compared. The cluster may differ in what is not in t
     );
     const { status, stdout } = await run(['compare', design, incomplete]);
     expect(status).toBe(1);
-    expect(stdout).toMatch(/^Node failures are not simulated, because the memory of HostB is missing\.\n/);
+    expect(stdout).toMatch(/^Node failures are not simulated, because the memory of HostB is missing\.$/m);
   });
 
   it.each<readonly [string, readonly string[], RegExp]>([

@@ -62,7 +62,7 @@ describe('hacluster cutsets', () => {
   it('answers for all services without --of', async () => {
     const args = ['cutsets', sound, '--order', '1', '--kinds', 'disk,storage'];
     expect((await run(args)).stdout).toMatch(
-      /^2 VMs stay down after the loss of:\n {2}storage SAN\n\nVM1 also stays down after the loss of:\n {2}disk LUN1\n\nVM2 also/,
+      /^3 sets of failures keep something down\.\n+2 VMs stay down after the loss of:\n {2}storage SAN\n\nVM1 also stays down after the loss of:\n {2}disk LUN1\n\nVM2 also/,
     );
     const { stdout } = await run(['cutsets', sound, '--kinds', 'node', '--format', 'json']);
     expect(JSON.parse(stdout)).toMatchObject({

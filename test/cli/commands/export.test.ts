@@ -23,6 +23,18 @@ describe('hacluster export', () => {
     expect(stderr).toBe('Read "Not in this script" at the top of the script.\n');
   });
 
+  it.each([
+    ['an error', 'group X { ip_address X { address = "127.0.0.1" } }', 1, /error: X cannot use 127.0.0.1/],
+    ['a missing value', 'node X', 1, /language\/missing-attribute/],
+    ['a warning', 'virtual_machine X { host = HostA  memory = 1GB }', 0, /^\uFEFF/],
+    ['too little memory for a failover', 'group X { owner = HostB  virtual_machine X { memory = 3GB } }', 0, /^\uFEFF/],
+  ])('decides whether to write scripts from a design with %s', async (_, added, status, text) => {
+    const changed = put(folder, 'changed.hacluster', `${soundDesign}\n${added}`);
+    const build = await run(['export', changed, '--to', 'powershell']);
+    expect([build.status, build.stdout]).toEqual([status, expect.stringMatching(text)]);
+    expect((await run(['compare', changed, design, '--format', 'powershell'])).stdout).toMatch(text);
+  });
+
   it('writes the virtual machines as CSV, which the import reads with a named column', async () => {
     const text = `${soundDesign}\ntier Gold { rto = 1h }\nvirtual_machine X { host = HostA  memory = 1GB  tier = Gold }`;
     const { stdout } = await run(['export', '-', '--to', 'csv'], text);

@@ -68,7 +68,7 @@ describe('the imported design of a cluster in which nothing has failed', () => {
     ['pair', localBase, 1, 'file C:\\VMs\\os.vhdx is unavailable'],
     ['pool', checkpoints, 0, 'survives any one node.'],
     ['pool', commonParent, 0, 'survives any one node.'],
-    ['pair', owners('HV01'), 1, "but 'Only HV01 may own Cluster Shared Volume Data' is ignored"],
+    ['pair', owners('HV01'), 1, 'lacks a restriction of the real cluster.\nOnly HV01 may own Cluster Shared Volume Data'],
     ['pair', { 'SharedVolumes.0.PossibleOwners': ['HV01'] }, 1, 'Cluster Shared Volume Data lacks a node'],
     ['pool', layout('Simple', 1, 0), 1, 'Disk Data tolerates no failed drive or node'],
     ['pool', layout('Parity', 1, 1), 0, 'survives any one node.'],
@@ -155,7 +155,7 @@ describe('the imported design of a cluster in which nothing has failed', () => {
         await run(['compare', design, repaired, '--format', 'powershell']),
         await run(['export', design, '--to', 'powershell']),
       ];
-      for (const { stdout } of scripts)
+      for (const { stdout } of scripts.filter((script) => !script.stdout.includes('No script is written')))
         expect(stdout.replace(/^\s*#.*/gm, '')).not.toMatch(/setup\.iso|Path ?=? '?C:\\VMs/);
     },
   );

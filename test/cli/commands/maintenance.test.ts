@@ -140,7 +140,9 @@ guest_cluster G { members = [S1, S2]  quorum { witness = "\\FS\G" }  group R { g
     expect(status).toBe(1);
     const scenario = (await run(['maintenance', preempting, '--format', 'scenario'])).stdout;
     const planned = put(folder, 'preempt-planned.hacluster', full + other + scenario);
-    expect(await run(['test', planned])).toMatchObject({ status: 0 });
+    // The drain of B is refused, so the expectations hold but count as not tested.
+    const tested = await run(['test', planned]);
+    expect([tested.status, tested.stdout]).toEqual([1, expect.stringContaining('0 failed, 1 not tested')]);
   });
 
   const high = (text: string): string => text.replace('owner = H1', 'owner = H1  priority = high');

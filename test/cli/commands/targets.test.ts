@@ -4,13 +4,17 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { compareSafety } from '../../../src/analysis/changes/safer';
+import { withDoubtedTargets } from '../../../src/analysis/changes/verdict';
 import { designsVerdict } from '../../../src/presentation/compare-designs';
-import { designsView, withErrorsOfDesigns } from '../../../src/presentation/compare-table';
+import { designsView } from '../../../src/presentation/compare-table';
 import { simulateSingleFaults } from '../../../src/presentation/overview';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import { tiered, tieredDesign } from '../../support/tiered-design';
 import { run } from '../run';
+
+const withErrorInOther = `${tieredDesign()}group X { virtual_machine X { memory = 1GB  vhd "C:/ClusterStorage/None/x.vhdx" } }`;
+const withErrorInShop = tieredDesign().replace('virtual_machine WEB {', '$& minimum_memory = 17GB ');
 
 describe('hacluster targets', () => {
   it.each([
@@ -19,7 +23,7 @@ describe('hacluster targets', () => {
       'slowFailover',
       1,
       'bad',
-      'Shop misses its targets if H1 fails',
+      'Shop misses its targets if H1 or H2 fails',
       ['3m: Shop misses the RTO of Gold: it is down for 5 min 41 s if H1 fails.'],
     ],
     [
@@ -96,17 +100,18 @@ describe('hacluster targets', () => {
     expect((await run(['targets', '-'], text + stderr.slice(stderr.indexOf(start)))).stdout).toContain('unrecoverable');
   });
 
-  it.each(['text', 'json'])('names the errors of a design in %s', async (format) => {
-    const text = `${tieredDesign()}group X { virtual_machine X { memory = 1GB  vhd "C:/ClusterStorage/None/x.vhdx" { size = 1GB } } }`;
-    expect((await run(['targets', '-', '--format', format], text)).stdout).toContain('The design has 1 error');
-  });
-
-  it.each(['text', 'json'])('calls nothing met in %s while the design has an error', async (format) => {
-    const text = `${tieredDesign()}group X { virtual_machine X { memory = 1GB  state = off  vhd "C:/ClusterStorage/None/x.vhdx" } }`;
-    const { stdout, status } = await run(['targets', '-', '--format', format], text);
-    expect(stdout).toContain('The design has 1 error');
-    expect(stdout).not.toMatch(/\bme(?:t|ets)\b/);
-    expect(status).toBe(1);
+  it.each([
+    ['another machine', withErrorInOther, 'Shop meets its targets, but virtual machine X has an error.', 'met'],
+    ['a machine that Shop needs', withErrorInShop, 'Shop may miss its targets. Virtual machine WEB has', 'unknown'],
+  ])('fails with an error in %s', async (_, text, headline, targetStatus) => {
+    const { stdout, status } = await run(['targets', '-'], text);
+    expect([status, stdout.slice(0, headline.length)]).toEqual([1, headline]);
+    expect(/\bme(?:t|ets)\b/.test(stdout)).toBe(targetStatus === 'met');
+    expect(JSON.parse((await run(['targets', '-', '--format', 'json'], text)).stdout)).toMatchObject({
+      verdict: { mark: 'amber', passes: false, doubts: [{ code: 'error' }] },
+      status: targetStatus,
+      results: [{ status: targetStatus }, { status: targetStatus }],
+    });
   });
 });
 
@@ -120,16 +125,15 @@ it('met targets are not green if a node is not survived', () => {
 });
 
 it('a comparison does not say that a design with errors meets its targets', () => {
-  const wrong = 'group X { virtual_machine X { memory = 1GB  state = off  vhd "C:/ClusterStorage/None/x.vhdx" } }';
-  const [a, b] = [designOf(tieredDesign() + wrong), designOf(tieredDesign())];
-  const comparison = withErrorsOfDesigns(runToEnd(compareSafety(a.cluster, b.cluster)), [a, b]);
-  expect([comparison.targets?.a?.status, comparison.targets?.b?.status]).toEqual(['unknown', 'met']);
-  expect(designsView(comparison, { a: 'A', b: 'B' }).rows[0]?.a.text).toBe('not known: the design has errors');
+  const comparison = withDoubtedTargets(runToEnd(compareSafety(clusterOf(withErrorInShop), clusterOf(tieredDesign()))));
+  const names = { a: 'A', b: 'B' };
+  expect(designsVerdict(comparison, names).headline).toBe('Only B is known to meet its targets');
+  expect(designsView(comparison, names).rows[0]?.a.text).not.toMatch(/\bmet\b/);
 });
 
 it('a comparison shows the targets of both designs', () => {
   const comparison = runToEnd(compareSafety(clusterOf(tieredDesign(tiered.oldBackup)), clusterOf(tieredDesign())));
   const names = { a: 'A', b: 'B' };
-  expect(designsVerdict(comparison, names).title).toBe('Only B meets its targets');
+  expect(designsVerdict(comparison, names).headline).toBe('Only B meets its targets');
   expect(designsView(comparison, names).rows[0]).toMatchObject({ a: { state: 'failed' }, b: { state: 'online' } });
 });

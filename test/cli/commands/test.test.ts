@@ -24,8 +24,8 @@ describe('what the verdict of a scenario does not show', () => {
   });
 
   it.each([
-    ['at 0s fail network iSCSI; expect no outage of V', 0, /not tested/i],
-    ['at 0s fail network iSCSI; at 5m repair network iSCSI; expect no outage of V', 0, /not tested/i],
+    ['at 0s fail network iSCSI; expect no outage of V', 1, /not tested/i],
+    ['at 0s fail network iSCSI; at 5m repair network iSCSI; expect no outage of V', 1, /not tested/i],
     [`${repaired}; expect V serving always`, 0, /counts from .* at 30 min\. Before that, V was down for/],
     [`${repaired}; expect V online within 1m`, 0, /counts from .* at 30 min/],
     ['at 0s fail node A; at 30m restart node A', 0, /“restart node A” was refused\. .*'repair node'/],
@@ -64,6 +64,7 @@ describe('the errors of a design are named by', () => {
     ['cutsets', '--of', 'VM1'],
   ])('%s', async (...args) => {
     const { stdout } = await run([...args, '-'], soundDesign.replace('G:\\VM2\\os', 'X:\\VM2\\os'));
-    expect(stdout).toContain('The design has 1 error (storage/unknown-volume)');
+    expect(stdout).toContain('machine VM2 has an error.');
+    expect(stdout).toContain('VM2 cannot find X:\\VM2\\os.vhd');
   });
 });

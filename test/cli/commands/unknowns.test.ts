@@ -20,17 +20,17 @@ ${machine}group Y { owner = A  virtual_machine Y { memory = 30GB } }\n`;
 
 // prettier-ignore
 it.each([
-  ['verify --strict', 1, 'must survive any one site, but declares none', head('must_survive = [site]') + nodes + machine],
+  ['verify', 1, 'must survive any one site, but declares none', head('must_survive = [site]') + nodes + machine],
   ['check', 0, 'declares no site', head('must_survive = [site]') + nodes + machine],
-  ['check', 0, 'warning: If SAN fails, V stays down', head('must_survive = [storage]') + nodes + stored],
-  ['verify --strict --kinds site', 1, 'Engine names no files', head() + sites + sql],
-  ['verify --strict', 1, 'if all roles can start', head() + nodes + machine.replace('8GB', '8GB  minimum_memory = 9GB')],
+  ['check', 1, 'error: If SAN fails, V stays down', head('must_survive = [storage]') + nodes + stored],
+  ['verify --kinds site', 1, 'Engine names no files', head() + sites + sql],
+  ['verify', 1, 'but virtual machine V has an error', head() + nodes + machine.replace('8GB', '8GB  minimum_memory = 9GB')],
   ['test', 0, 'V counts as reachable in another subnet', head() + subnets + scenario('fail node A')],
   ['maintenance', 0, 'V counts as reachable in another subnet', head() + subnets],
   ['maintenance', 0, 'Clients count as finding N at once', `${head() + subnets}group R { ip_address I1 { network = L1 }  ip_address I2 { network = L2 }  network_name N { depends_on = I1 or I2 } }`],
   ['maintenance', 0, 'Do the subnets L1 and L2 reach every site?', `${head() + sites}network L1\nnetwork L2\n${machine}`],
-  ['verify --kinds site', 0, 'Wide has no site', `${head() + sites + machine}network Wide\nnetwork InE { site = E }\nnetwork InW { site = W }`],
-  ['verify --strict', 1, 'there is no domain, but the file share witness needs one', head('domain_controllers = []').replace(/witness = "[^"]*"/, 'witness = "//NAS/W"') + nodes + machine],
+  ['verify --kinds site', 1, 'Wide has no site', `${head() + sites + machine}network Wide\nnetwork InE { site = E }\nnetwork InW { site = W }`],
+  ['verify', 1, 'there is no domain, but the file share witness needs one', head('domain_controllers = []').replace(/witness = "[^"]*"/, 'witness = "//NAS/W"') + nodes + machine],
   ['test', 0, 'SAN has no site', head() + sites + stored + scenario('fail site E')],
   ['test', 1, 'Y is down', head() + tooSmall + scenario('shutdown node A', 'at 5s pause node D')],
   ['verify', 0, 'Engine has no shared storage', head() + nodes + sql],

@@ -126,7 +126,9 @@ If you have edited VMs in the design, add --since with the earlier inventory to 
       '--into',
       design,
     ]);
-    expect(stdout).toMatch(/Afterwards the design has 1 new warning\. The virtual hard disks on disk CSV1 need/);
+    expect(stdout).toMatch(
+      /Afterwards the design has 1 new warning\. Disk CSV1 is too small for its files\. The virtual/,
+    );
   });
 
   it.each<[string, string, RegExp]>([

@@ -17,9 +17,9 @@ describe('hacluster verify', () => {
       soundDesign.replaceAll('memory        = 2GB', 'memory        = 2TB'),
     );
     expect((await run(['verify', file])).stdout).toMatch(
-      /^The design has \d+ errors? \(.*capacity\/.*Run hacluster check\.$/m,
+      /^.*\nVirtual machine VM1 has an error\.[^]*\nOther doubts:\n {2}- Virtual machine VM2 has an error\./,
     );
-    expect((await run(['verify', sound])).stdout).not.toContain('The design has');
+    expect((await run(['verify', sound])).stdout).not.toContain('error');
   });
 
   it.each<readonly [string, readonly string[], number, object]>([
@@ -76,7 +76,7 @@ describe('hacluster verify', () => {
       'C survives any one node.\nChecked 2 single failures of nodes: 2 survived.\nOther failures are not tested: use --kinds node,disk,storage,witness.\n2 moves tested, 0 failed.\n',
     );
     expect((await run(['verify', sound, '--failures', '0'])).stdout).toBe(
-      'No failures were simulated. Use --failures 1 to simulate each single failure.\n',
+      'No failures were simulated.\nUse --failures 1 to simulate each single failure.\n',
     );
     expect((await run(['verify', tight, '--moves'])).stdout).toBe(
       [
@@ -110,7 +110,7 @@ describe('hacluster verify', () => {
       'C survives any one node, except 1 VM that is not protected: VM1.\nChecked 2 single failures of nodes: 2 survived.\nWhat is not protected can stay down without failing this check.\nOther failures are not tested: use --kinds node,disk,storage,witness.\n',
     );
     expect((await run(['verify', sound, '--kinds', 'site,rack'])).stdout).toBe(
-      'The design has no site or rack that can fail.\n',
+      'C must survive any one site or rack, but declares none.\n',
     );
   });
 
@@ -178,9 +178,9 @@ virtual_machine Local { host = B  memory = 1GB }`;
       { unprotected: [{ kind: 'virtual_machine', name: 'Local', why: 'not_clustered' }] },
     ],
     [
-      'faults that were not tested, which leave the exit status alone',
+      'faults that were not tested, which fail the check',
       'network',
-      0,
+      1,
       {
         checked: 2,
         survived: 1,

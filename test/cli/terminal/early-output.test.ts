@@ -49,7 +49,7 @@ describe.each(
 
 it.each([
   ['an open question', design.replaceAll(/(?= {2}vhd)/g, '  maximum_memory = 512GB'), /dynamic memory/],
-  ['an error', `${design}\ngroup Broken { network_name Name }`, /The design has \w+ error/],
+  ['an error', `${design}\ngroup Broken { network_name Name }`, /Role Broken has an error/],
 ])('the headline of capacity comes with %s', async (_, text, expected) => {
   const [first] = await printedBy(['capacity', '--no-alternatives'], text, terminal);
   expect(first?.text).toMatch(expected);

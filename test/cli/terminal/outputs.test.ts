@@ -199,11 +199,11 @@ it.each<readonly [string, ...string[]]>([
 });
 
 it('counts assumptions, but prints what the answer relies on and what was not tested', { tags: 'slow' }, async () => {
-  const args = ['verify', '-', '--kinds', 'node,site,rack,storage'];
-  const design = `${twoSites}storage SAN { kind = fibre_channel }\ndisk Data { storage = SAN  shared_volume = true }\ngroup Web { virtual_machine Web { memory = 1GB } }\n`;
+  const args = ['verify', '-', '--kinds', 'node,site,switch,storage'];
+  const design = `${twoSites}switch Core\nstorage SAN { kind = fibre_channel }\ndisk Data { storage = SAN  shared_volume = true }\ngroup Web { virtual_machine Web { memory = 1GB } }\n`;
   const brief = await screen(args, design);
   expect(brief).toContain('This relies on:\n  - SAN has no site');
-  expect(brief).toMatch(/Not tested:[^]*- The design declares no rack/);
+  expect(brief).toMatch(/Not tested:[^]*nothing is connected to Core/i);
   expect(brief).toMatch(/\n\nAdd --verbose for \d+ assumptions?\.\n$/);
   expect(brief).not.toContain('What this assumes:');
   const verbose = await screen([...args, '--verbose'], design);

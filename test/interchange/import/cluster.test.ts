@@ -325,7 +325,9 @@ describe('an import of what the collector script wrote', () => {
           const design = readDesign([createDocument('a.hacluster', importCollected(collected(records)).text)]);
           expect(design.cluster.groups.all).toHaveLength(1);
           expect(design.cluster.nodes.all).toHaveLength(2);
-          expect(checkDesign(design).filter(({ severity }) => severity === 'error')).toEqual([]);
+          // The name is also that of a folder.
+          const errors = checkDesign(design).filter(({ severity }) => severity === 'error');
+          expect(errors.map(({ code }) => code)).toEqual(/[<>:"|?*]/.test(hostile) ? ['value/malformed'] : []);
         },
       ),
     );

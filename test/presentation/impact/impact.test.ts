@@ -7,7 +7,7 @@ import { crossingsIn, detailsWidth, impactAfter, pictureOf } from './graphs';
 function design(rest: string, settings = 'quorum { witness = Q }'): string {
   const volume = (name: string): string =>
     `disk ${name} { storage = SAN  shared_volume = true  volume "C:/ClusterStorage/${name}" }`;
-  return `cluster Lab { version = "2022"  auto_balancer_mode = off  ${settings} }
+  return `cluster Lab { version = "2022"  auto_balancer_mode = off  rules { off = ["value/implausible"] }  ${settings} }
 network LAN
 network Private { role = cluster }
 node A { memory = 64GB }
@@ -63,7 +63,6 @@ describe('the impact graph', () => {
   it.each([
     ['disk V1', 'green', 'Shop keeps running without W1, on W2.', pair + vm('DB', 'B', 'V2') + app('Shop', '(W1 or W2) and DB')],
     ['node A', 'red', 'W1: no node has enough free memory', pair.replaceAll('32MB', '40GB')],
-    ['disk V1', 'amber', 'Big is down before the failure.', pair + vm('Big', 'B', 'V2', 'memory = 400GB')],
     ['disk V1', 'amber', 'Not tested: X.', `${pair}group X { virtual_machine X { memory = 1GB } }`],
     ['disk Q', 'green', 'The cluster keeps quorum, and no running role depends on Q alone.', pair],
     ['disk V2', 'green', 'No running role depends on V2 alone.', vm('W1')],
@@ -71,6 +70,14 @@ describe('the impact graph', () => {
   ])('after the failure of %s has the %s note “%s”', (failures, mark, start, rest) => {
     const { notes } = impactAfter(clusterOf(design(rest)), atOnce(failures)).graph;
     expect(notes.map((note) => [note.mark, note.text.slice(0, start.length)])).toEqual([[mark, start]]);
+  });
+
+  it('says the doubt before the other notes', () => {
+    const cluster = clusterOf(design(pair + vm('Big', 'B', 'V2', 'memory = 400GB')));
+    expect(impactAfter(cluster, atOnce('disk V1')).graph.notes).toEqual([
+      { mark: 'amber', text: expect.stringMatching(/^Virtual machine Big has an error\. /) as string },
+      { mark: 'amber', text: 'Big is down before the failure.' },
+    ]);
   });
 
   it('does not say that an application runs without alternatives that are down one after the other', () => {

@@ -296,7 +296,7 @@ describe('an update', () => {
       ['WEB1,200\nWEB2,200', /does not meet its targets.* It is not fully online/],
       [
         'WEB1,8,,5000\nWEB2,8',
-        /^Afterwards the design has 1 new warning The virtual hard disks on disk CSV1 need 5 TB.* It does not meet its targets/,
+        /^Afterwards the design has 1 new warning Disk CSV1 is too small for its files\. The virtual hard disks on disk CSV1 need 5 TB, but it has only 1 TB\. It does not meet its targets/,
       ],
       [
         'WEB1,8',

@@ -36,7 +36,7 @@ describe('the answers of Plan Capacity', () => {
     expect(found.verdict).toMatchObject({ title, state });
   });
 
-  it('proposes nodes for a mere list of virtual machines, and writes them', () => {
+  it('proposes nodes for a mere list of virtual machines, and writes them with a witness that needs no domain', () => {
     const { nodes } = new CapacityPlanner(
       designOf('cluster C { domain_controllers = [] }\ngroup V { virtual_machine V { memory = 80GB } }'),
     );
@@ -46,7 +46,10 @@ describe('the answers of Plan Capacity', () => {
     });
     expect(runToEnd(nodes.alternatives({})).rows.map(({ origin }) => origin)).toEqual(['usual']);
     const change = runToEnd(nodes.change({}));
-    expect(designOf('files' in change ? (change.files[0]?.text ?? '') : '').cluster.nodes.all).toHaveLength(2);
+    const { cluster } = designOf('files' in change ? (change.files[0]?.text ?? '') : '');
+    expect(cluster.nodes.all).toHaveLength(2);
+    expect(cluster.switches.all).toHaveLength(2);
+    expect(cluster.quorum?.values.model).toBe('node_and_cloud_majority');
   });
 
   it.each<readonly [CapacityAction, before: string, typed: number | undefined, after: string]>([

@@ -99,7 +99,9 @@ describe('the review of an import', () => {
         const { verdict, form } = runToEnd(nodes.hosts({ ...sizing, ...size }));
         const answer = `${result.hosts?.count} nodes of 256 GB and ${result.hosts?.cores} cores`;
         expect(result.verdict.title).toContain(`ou need ${answer}`);
-        expect(verdict.title).toMatch(new RegExp(`(?:ou need ${answer}|our ${answer} are enough)$`));
+        expect(verdict.title).toMatch(
+          new RegExp(`(?:ou need ${answer}|our ${answer} are enough)(?:, with 1 open question)?$`),
+        );
         expect(verdict.detail).not.toContain('The minimum');
         expect(form.tolerances).toEqual(result.form?.tolerances);
       }
@@ -108,7 +110,7 @@ describe('the review of an import', () => {
 
   it.each([
     ['2025', 'online', /any one node\.$/],
-    ['2008', 'pending', /any one node\. The design has \d+ errors?, so the cluster may not work as simulated\. \S/],
+    ['2008', 'pending', /^Disk Volume1 has an error\. .* any one node\.$/],
   ])('is only green without errors: Windows Server %s', (version, state, detail) => {
     const files = [fileOf('vms.csv', 'Name,vCPU,RAM GB,Storage GB\nSQL,4,128,100\nA,2,8,50')];
     expect(review(files, { version, hosts: hosts(3, 384) })).toMatchObject({
@@ -157,7 +159,7 @@ describe('the review of an import', () => {
   it.each<readonly [HostChoice, detail: RegExp, note: RegExp]>([
     [hosts(null, 64), /^Until you choose other nodes, the design gets 2 of these/, /^Without SQL \(128 GB\), 2 nodes/],
     [hosts(3, 64), /^You plan 3 nodes/, /^Without SQL \(128 GB\), 2 nodes/],
-    [hosts(null, 256, { cores: 4 }), /^Until you choose/, /SQL/],
+    [hosts(null, 256, { cores: 4 }), /^Virtual machine SQL has an error\. .* Until you choose/, /SQL/],
   ])('names the virtual machine for which the nodes are too small: %o', (chosen, detail, note) => {
     const result = review([fileOf('vms.csv', 'Name,vCPU,RAM GB\nSQL,16,128\nA,2,8\nB,2,8')], { hosts: chosen });
     if ('refused' in result) throw new Error(result.refused);
@@ -320,7 +322,11 @@ group "SQL" {
     });
     expect(result).toMatchObject({
       comparison: {
-        verdict: { state: 'pending', title: '1 setting could not be compared' },
+        verdict: {
+          state: 'pending',
+          title: 'No setting differs, but not all are compared',
+          detail: expect.stringContaining('1 setting could not be compared.') as string,
+        },
         settings: expect.arrayContaining([
           { name: 'SQL', note: 'role', rows: [expect.objectContaining({ verdict: 'unknown', b: 'unknown' })] },
         ]) as unknown,

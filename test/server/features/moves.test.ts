@@ -87,7 +87,9 @@ describe('the table of moves', () => {
       'Other: no memory, is here, starts',
       'Tied: is here, not allowed, starts',
     ]);
-    expect(tried.at(-1)?.progress).toEqual({ done: 5, total: 5, run: 3, failed: 2, failedRows: 2 });
+    const title = '2 of 3 roles do not start on every possible owner';
+    const verdict = { state: 'failed', title, detail: '2 of 5 moves fail.' };
+    expect(tried.at(-1)?.progress).toEqual({ done: 5, total: 5, run: 3, failed: 2, failedRows: 2, verdict });
   });
 
   it.each<readonly [string, number, number, object, readonly string[]]>([

@@ -82,7 +82,7 @@ describe('the verdicts', () => {
     ['an undeclared name', lab.replace('owner = A', 'owner = Nobody'), 'bad: No verdicts'],
   ])('on a design with %s', async (_, text, expected) => {
     client.open(uri, text);
-    const [first] = await settled();
+    const first = (await settled()).find(({ key }) => key !== 'doubt');
     expect(`${first?.tone}: ${first?.label}`).toBe(expected);
   });
 

@@ -7,6 +7,7 @@ import { FailureSimulator } from '../../failures/simulator';
 import { type MoveTest, tryMoves } from '../../moves/moves';
 import type { Work } from '../../progress';
 import { type VerifyChoices, verifyRequired } from '../../tolerance/required';
+import { evidenceOfVerification } from '../../tolerance/verdict';
 import type { Verification } from '../../tolerance/verify';
 import type { RemedyTrial } from '../search';
 
@@ -39,7 +40,7 @@ function countBlocked({ lost }: Outcome): number {
 
 function* mayHelp(before: VerifiedCluster, changed: Cluster): Work<boolean> {
   const { verification } = before;
-  if (verification.ordered || failedMoves(before).length > 0) return true;
+  if (verification.ordered || verification.applicationLosses.length + failedMoves(before).length > 0) return true;
   const simulator = new FailureSimulator(changed);
   const possible = new Map(possibleFaults(changed, verification.kinds).map((fault) => [faultsKey([fault]), fault]));
   for (const failed of differentOutcomes(verification).slice(0, maxTriedFirst)) {
@@ -64,21 +65,24 @@ export function verificationTrial(
       return { simulator, verification, moves: choices.moves ? yield* tryMoves(cluster) : undefined };
     },
     mayHelp,
-    passes: (answer) => answer.verification.counterexamples.length + failedMoves(answer).length === 0,
+    passes: (answer) =>
+      evidenceOfVerification(answer.simulator.cluster, { ...answer, questions: [] }).result !== 'broken',
     problemsOf: (answer) => {
-      const { counterexamples, failures } = answer.verification;
+      const { counterexamples, failures, applicationLosses } = answer.verification;
       // A counterexample hides the larger ones that contain it.
       const downBySize = Array.from({ length: failures + 1 }, (_, size) =>
         sumBy(counterexamples, ({ faults, down }) => (faults.length === size ? down.length : 0)),
       );
       return [
         ...downBySize.map((count) => ['losses', count] as const),
+        ['applications_down', distinct(applicationLosses.map(({ name }) => name)).length],
         ['failed_moves', failedMoves(answer).length],
         ['losses_beyond_memory', sumBy(counterexamples, countBlocked)],
       ];
     },
     failingNames: (answer) => [
       ...answer.verification.counterexamples.flatMap(({ down }) => down.map(({ name }) => name)),
+      ...answer.verification.applicationLosses.map(({ name }) => name),
       ...failedMoves(answer).map(({ group }) => group.name),
     ],
     failuresOf: ({ tolerates }, { simulator, verification }) => ({

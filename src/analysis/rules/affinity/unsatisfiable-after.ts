@@ -8,10 +8,11 @@ import { placeableGroups, classNamePlace } from '../../../checks/rules/affinity/
 import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
+import { statesTolerance } from '../../../model/must-survive';
 import { shouldRun } from '../../../model/owners';
 import { unique } from '../../../util/arrays';
 import { describeCondition } from '../../failures/wording';
-import type { ToleranceFailures } from '../tolerance';
+import { severityOfOutage, type ToleranceFailures } from '../tolerance';
 import { strictRuleFixes, strictRulesOf } from './strict-rules';
 
 type Conflicts = ToleranceFailures['conflicts'];
@@ -28,6 +29,7 @@ function ofStrictRules(cluster: Cluster, conflicts: Conflicts): readonly Finding
   return unique(all, ({ rule }) => rule).map(({ counterexample, group, rule }) => {
     const where = affinityPhrases[rule.values.kind ?? 'different_node'];
     return analysisFinding('affinity/unsatisfiable', {
+      severity: severityOfOutage(cluster, counterexample),
       message: `${describeCondition(counterexample)}, ${group.name} stays offline: affinity rule ${rule.name} keeps its roles ${where}.`,
       detail: 'The cluster does not break such a rule, even if a role has no other place.',
       place: writtenValueOf(rule, 'kind'),
@@ -52,6 +54,7 @@ function ofEnforcedClasses(cluster: Cluster, conflicts: Conflicts): readonly Fin
       const message = `${describeCondition(counterexample)}, ${group.name} stays offline: its enforced anti-affinity class leaves it no node.`;
       const detail = 'Every remaining node that could own it already runs a role of that class.';
       return analysisFinding('affinity/unsatisfiable', {
+        severity: severityOfOutage(cluster, counterexample),
         message,
         detail,
         place: classNamePlace(group, antiAffinityClassesOf(group)[0] ?? ''),
@@ -62,7 +65,7 @@ function ofEnforcedClasses(cluster: Cluster, conflicts: Conflicts): readonly Fin
 
 /**
  * Returns a function that checks whether a class has more groups than nodes. The ordinary rule reports that without a
- * simulation.
+ * simulation. It only warns about node failures, which is not enough if the design states that it tolerates them.
  */
 function createOversizedClassTest(cluster: Cluster): (name: string) => boolean {
   const members = new Map<string, string[]>();
@@ -71,6 +74,7 @@ function createOversizedClassTest(cluster: Cluster): (name: string) => boolean {
   }
   return (name) => {
     const keys = members.get(name) ?? [];
-    return keys.length > placeableGroups(cluster, keys).placeableCount;
+    const { isNever, placeableCount } = placeableGroups(cluster, keys);
+    return statesTolerance(cluster) ? isNever : keys.length > placeableCount;
   };
 }

@@ -8,7 +8,7 @@ import type { Design } from '../../../model/design';
 import { paragraph } from '../../../util/text';
 import { describeCondition } from '../../failures/wording';
 import type { Progress } from '../../progress';
-import { toleratesPlace, describeOtherCombinations, type ToleranceFailures } from '../tolerance';
+import { severityOfOutage, toleratesPlace, describeOtherCombinations, type ToleranceFailures } from '../tolerance';
 import { withMemoryFixes } from './memory-fixes';
 
 export function* ruleMissesPlacement(
@@ -21,6 +21,7 @@ export function* ruleMissesPlacement(
   if (!first || !place) return [];
   const machines = first.lost.flatMap(({ service }) => service.machine ?? []);
   const found = {
+    severity: severityOfOutage(cluster, first),
     message: `${describeCondition(first)}, ${formatSomeNames(machines)} ${machines.length === 1 ? 'does' : 'do'} not start, although the ${first.faults.length > 0 ? 'other ' : ''}nodes have enough memory.`,
     detail: paragraph(
       `${releaseName(cluster.version)} places one role after the other and leaves too little memory for the last ones.`,

@@ -1,5 +1,6 @@
 /** Writes an answer into the text of a design, and checks and verifies that text before anybody gets it. */
 import { checkDesign } from '../../../checks/check';
+import { repeatsVerdict } from '../../../checks/codes';
 import { replaceNodes, type ReplacedNodes } from '../../../checks/edits/replace-nodes';
 import type { Refusal } from '../../../checks/edits/templates';
 import type { Finding } from '../../../language/declaration';
@@ -59,6 +60,15 @@ function isAboutCapacity({ code }: Finding): boolean {
   return code.startsWith('capacity/');
 }
 
+/** The answer has its own requirements and names the targets that it gives up, so a verdict is only a reason to warn. */
+function forbidsNodes({ code, severity }: Finding): boolean {
+  return severity === 'error' && !repeatsVerdict(code);
+}
+
+function isWarned({ severity }: Finding): boolean {
+  return severity === 'warning' || severity === 'error';
+}
+
 /** Returns the limit that the nodes were counted with, as a design can state it; undefined if processors were not counted, or nobody chose the limit. */
 function statedPerCore({ settings }: Cluster, needed: HostsNeeded): number | undefined {
   const isDefault =
@@ -95,10 +105,10 @@ function* tryNodes(
   const after = yield* findingsOf(replaced.design);
   const added = addedFindings(before, after);
   const error =
-    [...added, ...after.filter(isAboutCapacity)].find(({ severity }) => severity === 'error') ??
-    added.find((one) => keepsOwners && one.severity === 'warning' && isAboutCapacity(one));
+    [...added, ...after.filter(isAboutCapacity)].find(forbidsNodes) ??
+    added.find((finding) => keepsOwners && isWarned(finding) && isAboutCapacity(finding));
   if (error) return { error };
-  const warnings = added.filter(({ severity }) => severity === 'warning');
+  const warnings = added.filter(isWarned);
   const targets = needed.targets ?? keptTargets(design.cluster, needed);
   const lostTargets = targets
     ? yield* findUnmetTargets({ ...targets, today: design.cluster }, new FailureSimulator(cluster))

@@ -3,10 +3,11 @@ import { analysisFinding } from '../../../checks/codes';
 import { formatSomeNames } from '../../../checks/phrases';
 import { quorumsIn } from '../../../checks/queries/quorum';
 import { quorumAdviceOf } from '../../../checks/rules/quorum/advice';
-import { isAtFailingAddress } from '../../../checks/start-warnings';
+import { isAtFailingAddress } from '../../../checks/queries/failing-addresses';
 import { isAbout, type Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
+import { statesTolerance } from '../../../model/must-survive';
 import { startingMachines } from '../../../model/owners';
 import { tieOf } from '../../../model/ties';
 import { groupBy } from '../../../util/arrays';
@@ -18,7 +19,13 @@ import { servicesOf, type Service, type Unprotected } from '../../failures/servi
 import { describeCondition, describeDown } from '../../failures/wording';
 import type { Progress } from '../../progress';
 import { findCause, placeAtCause, pointsTo, type Cause } from '../causes/cause';
-import { toleratesPlace, isTolerant, describeOtherCombinations, type ToleranceFailures } from '../tolerance';
+import {
+  severityOfOutage,
+  toleratesPlace,
+  isTolerant,
+  describeOtherCombinations,
+  type ToleranceFailures,
+} from '../tolerance';
 
 /** The rules whose warnings explain a reason, for the virtual machine or role that they are about. */
 const explainingRules: Partial<Record<DownReason, readonly string[]>> = {
@@ -112,7 +119,9 @@ function findingOf(cluster: Cluster, first: Unexplained, otherCount: number, cau
   const message = `${describeCondition(first)}, ${describeDown(services, losses, formatSomeNames)}: ${unprotected ? 'nothing in the design can fail over' : describeReason(losses)}.`;
   const detail = paragraph(unprotected, describeOtherCombinations(otherCount), advice);
   const code = why === 'quorum' ? 'quorum/not-tolerant' : 'design/not-tolerant';
-  return [placeAtCause(analysisFinding(code, { message, detail, place }), cause)];
+  return [
+    placeAtCause(analysisFinding(code, { message, detail, place, severity: severityOfOutage(cluster, first) }), cause),
+  ];
 }
 
 /** Reports what `hacluster verify` would find while `hacluster check` says nothing. `earlier` returns the findings of the other rules. */
@@ -124,8 +133,11 @@ export function* unexplainedFailures(
   if (others.length === 0) return [];
   const findings = earlier();
   if (findings.some(({ severity }) => severity === 'error')) return [];
-  const warnings = findings.filter(({ severity }) => severity === 'warning');
+  // A warning cannot stand for a broken requirement.
+  const isRequired = statesTolerance(design.cluster);
+  const warnings = isRequired ? [] : findings.filter(({ severity }) => severity === 'warning');
   const isExplained = ({ service: { machine, group }, why }: Loss): boolean => {
+    if (isRequired) return false;
     if (why === 'quorum') return warnings.some(({ code }) => code.startsWith('quorum/')) || advisesWitness(design);
     const rules = explainingRules[why] ?? [];
     // A virtual machine that cannot start on a node keeps its whole role away.

@@ -70,7 +70,8 @@ function* findingOf(design: Design, results: SomeResults, figure: FigureName): G
     writtenValueOf(tier, targetAttribute(tier, scope, targetNames[figure])),
   ];
   const unknown = missing && describeMissing(missing);
-  if (status === 'unknown') return analysisFinding(code, { place, message: paragraph(`${who}.`, unknown) });
+  if (status === 'unknown')
+    return analysisFinding(code, { place, message: paragraph(`${who}.`, unknown), severity: 'warning' });
   const lost = figure === 'downtime' ? lossesUntilRepair(design.cluster, holder, worst[figure]) : [];
   const cause = untilRepair && (yield* findCause(design, { ...untilRepair, lost }));
   const detail = paragraph(describeUntilRepair(lost), unknown);

@@ -21,18 +21,14 @@ function describeUnknown(what: string): Pick<Found, 'message' | 'detail'> {
 export const restrictionLeftOut: DeclarationRule = {
   code: 'design/restriction-left-out',
   severity: 'warning',
-  about: ['cluster'],
-  findsIgnoredValues: true,
   check: ({ declaration }) =>
     declaration.comments.flatMap(({ text, span }): readonly Found[] => {
-      const [, label, mark, restriction] = commentPatterns.leftOutRestriction.exec(text) ?? [];
-      if (label === undefined || restriction === undefined) return [];
-      const start = span.start + label.length;
+      const [, mark, restriction] = commentPatterns.leftOutRestriction.exec(text) ?? [];
+      if (restriction === undefined) return [];
       return [
         {
           ...(mark === 'unknown' ? describeUnknown(restriction) : describeRestriction(restriction)),
           place: { declaration, span },
-          ignored: { start, end: start + restriction.length },
         },
       ];
     }),

@@ -14,19 +14,20 @@ export function hasDomainShareWitness(cluster: Cluster): boolean {
 /** Returns what needs a domain, as the subject of a sentence, each with a way to do without one. */
 function usesOfDomain(cluster: Cluster): readonly (readonly [what: string, advice: string])[] {
   const machine = cluster.virtualMachines.all.find((candidate) => isOnShare(cluster, candidate));
+  const replicated = cluster.disks.all.find(({ replica }) => replica);
   return [
     ...(hasDomainShareWitness(cluster)
       ? [['the file share witness', 'use another witness or local_account = true'] as const]
       : []),
     ...(machine ? [[`the SMB share of ${machine.name}`, 'use other storage'] as const] : []),
-    ...(cluster.disks.all.some(({ replica }) => replica) ? [['Storage Replica', 'remove the replicas'] as const] : []),
+    ...(replicated ? [[`Storage Replica of disk ${replicated.name}`, 'remove the replicas'] as const] : []),
   ];
 }
 
 /** Finds what cannot work in a design that says that there is no domain. */
 export const domainNeeded: DesignRule = {
   code: 'domain/needed',
-  severity: 'warning',
+  severity: 'error',
   checkAll: ({ cluster }) => {
     const { settings } = cluster;
     if (!settings || !isWorkgroup(cluster)) return [];

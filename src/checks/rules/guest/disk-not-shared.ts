@@ -6,7 +6,14 @@ import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import { pathWithoutDomain } from '../../../model/computer-names';
 import { diskFormatOf } from '../../../model/disk-formats';
-import type { GuestCluster, Vhd, VirtualMachine } from '../../../model/elements';
+import {
+  isDiskResource,
+  isSqlServer,
+  type GuestCluster,
+  type Resource,
+  type Vhd,
+  type VirtualMachine,
+} from '../../../model/elements';
 import { membersOf } from '../../../model/guest-clusters';
 import { isSameFile } from '../../../model/paths';
 import { resolvePath } from '../../../model/paths';
@@ -22,6 +29,7 @@ import type { DeclarationRule, Found } from '../../rule';
 export const guestDiskNotShared: DeclarationRule = {
   code: 'guest/disk-not-shared',
   severity: 'warning',
+  mayReportErrors: true,
   about: ['guest_cluster'],
   check: (bound, { cluster }) => elementsIn(bound, 'guest_cluster').flatMap((guest) => unshared(cluster, guest)),
 };
@@ -35,12 +43,15 @@ function unshared(cluster: Cluster, guest: GuestCluster): readonly Found[] {
   const singles = [...groupBy(attached, ({ vhd }) => pathWithoutDomain(vhd.key)).values()].flatMap((alike) =>
     alike.filter((user) => !alike.some((other) => other !== user && isSameFile(cluster, other.vhd.key, user.vhd.key))),
   );
+  const sharesNothing = singles.length === attached.length && !guest.values.storage?.length;
+  const keepsRoleDown = sharesNothing && guest.groups.some(({ resources }) => resources.some(needsSharedDisk));
   return singles.map(({ machine, vhd }) => {
     const others = members.filter((member) => member !== machine);
     // If another node has a VHD Set of its own, one of the paths is probably mistyped.
     const counterpart = singles.find((single) => single.machine !== machine)?.vhd;
     const fix = counterpart ? usePathOf(counterpart, vhd) : attach(vhd, others);
     return {
+      severity: keepsRoleDown ? 'error' : 'warning',
       message: `Only ${machine.name} has the VHD Set ${vhd.path.text}, so ${formatSomeNames(others)} cannot take over its data.`,
       detail: `Attach the same file to each node of ${guest.name}.`,
       place: vhd.path.place,
@@ -48,6 +59,10 @@ function unshared(cluster: Cluster, guest: GuestCluster): readonly Found[] {
       fixes: isOpenOnAllNodes(cluster, counterpart ?? vhd) ? [fix] : [],
     };
   });
+}
+
+function needsSharedDisk(resource: Resource): boolean {
+  return isDiskResource(resource) || isSqlServer(resource) || resource.kind === 'file_server';
 }
 
 function isOpenOnAllNodes(cluster: Cluster, { path }: Vhd): boolean {

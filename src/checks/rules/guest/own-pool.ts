@@ -9,7 +9,6 @@ export const guestOwnPool: DeclarationRule = {
   code: 'guest/own-pool',
   severity: 'warning',
   about: ['storage'],
-  findsIgnoredValues: true,
   check: (declaration) =>
     elementsIn(declaration, 'storage')
       .filter(({ isInGuests }) => isInGuests)
@@ -18,6 +17,5 @@ export const guestOwnPool: DeclarationRule = {
         detail:
           'To test it, describe the guest cluster in a design of its own, with its members as nodes. If the pool belongs to the nodes, put a vhd on one of its volumes.',
         place: blockHeaderOf(pool),
-        ignored: pool.block.header,
       })),
 };

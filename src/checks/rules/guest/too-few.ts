@@ -16,6 +16,7 @@ import type { DeclarationRule, Found } from '../../rule';
 export const tooFew: DeclarationRule = {
   code: 'guest/too-few',
   severity: 'warning',
+  mayReportErrors: true,
   about: ['guest_cluster', 'nlb_cluster'],
   check: (declaration) =>
     hasSyntaxErrors(declaration.declaration)
@@ -28,7 +29,8 @@ function findTooFewMembers(guestCluster: GuestOrNlbCluster): readonly Found[] {
   const needed = guestCluster.kind === 'nlb_cluster' ? guestCluster.values.minimum : 1;
   const has = `${guestCluster.name} has ${countOf(members, memberNoun(guestCluster))}`;
   const place = membersPlace(guestCluster);
-  if (members < needed) return [{ message: `${has} but needs ${needed}, so it is never available.`, place }];
+  if (members < needed)
+    return [{ message: `${has} but needs ${needed}, so it is never available.`, severity: 'error', place }];
   if (members === needed && members > 1)
     return [{ message: `${has} and needs all of them, so it is down if one fails.`, severity: 'hint', place }];
   if (members >= ruleThresholds.fewestMembers) return [];

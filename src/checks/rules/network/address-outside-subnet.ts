@@ -27,11 +27,9 @@ function findOutsideSubnet(cluster: Cluster, resource: Resource): readonly Found
   const { address = '' } = resource.values;
   const message = `${resource.name} cannot come online: ${why}.`;
   const network = networkOfAddress(cluster, resource);
-  // Only a warning: the design may lack a network that the cluster has.
   if (!network)
     return [
       {
-        severity: 'warning',
         message,
         detail: 'Correct the address, or declare its network.',
         place: writtenValueOf(resource, 'address'),

@@ -15,7 +15,7 @@ import type { DeclarationRule, Found } from '../../rule';
 /** Finds addresses that no computer can have, and prefix lengths that differ from that of the network. */
 export const addressUnusable: DeclarationRule = {
   code: 'network/address-unusable',
-  severity: 'warning',
+  severity: 'error',
   about: ['ip_address'],
   oncePerPlace: true,
   check: (bound, { cluster }) =>
@@ -47,6 +47,7 @@ function unusable(bound: BoundDeclaration, cluster: Cluster, group: Group, resou
   const source = blockStating(bound, resource, 'prefix_length') ?? resource;
   return [
     {
+      severity: 'warning',
       message: `${resource.name} has the prefix length ${length}, but network ${network.name} has ${subnet.prefixLength}.`,
       detail: 'Address and mask must match the subnet of the network.',
       place: writtenValueOf(source, 'prefix_length'),

@@ -1,13 +1,13 @@
 /** The rule `network/no-clients`, explained in docs/rules/network/no-clients.md. */
 
 import { blockHeaderOf } from '../../../language/declaration';
-import { nodesWithoutClients } from '../../../model/cabling';
+import { hasAdapters, nodesWithoutClients } from '../../../model/cabling';
 import { isCablingValid } from '../../../model/single-paths';
 import { usesClientNetworks } from '../../../model/virtual-switches';
 import { mayMissSome } from '../../queries/unparsed';
 import type { DesignRule } from '../../rule';
 
-/** Finds nodes whose adapters do not lead to clients, although those of other nodes do. */
+/** Finds nodes that have no client network, although other nodes do. */
 export const noClients: DesignRule = {
   code: 'network/no-clients',
   severity: 'warning',
@@ -17,9 +17,12 @@ export const noClients: DesignRule = {
     if (nodes.length === 0 || !isCablingValid(cluster) || mayMissSome(design, 'adapter')) return [];
     // Virtual machines that name the network of their virtual switch are reported by `vm/switch-missing`.
     if (!cluster.groups.all.some((group) => usesClientNetworks(cluster, group))) return [];
+    const [lack, remedy] = hasAdapters(cluster)
+      ? ['no adapter connects it to a switch on a client network', 'Add such an adapter.']
+      : ['it has no client network', 'Connect it to one.'];
     return nodes.map((node) => ({
-      message: `Clients cannot reach ${node.name}: no adapter connects it to a switch on a client network.`,
-      detail: 'Roles on it are unreachable, and none fails over to it. Add such an adapter.',
+      message: `Clients cannot reach ${node.name}: ${lack}.`,
+      detail: `Roles on it are unreachable, and none fails over to it. ${remedy}`,
       place: blockHeaderOf(node),
     }));
   },

@@ -19,7 +19,7 @@ import type { DeclarationRule, Found } from '../../rule';
 /** Finds networks whose role does not fit what the design uses them for. */
 export const networkRoleMismatch: DeclarationRule = {
   code: 'network/role-mismatch',
-  severity: 'warning',
+  severity: 'error',
   about: ['network', 'ip_address'],
   oncePerPlace: true,
   check: (bound, design) => [
@@ -39,6 +39,7 @@ function closedToPool(cluster: Cluster, network: Network): readonly Found[] {
   if (!pool || network.values.role !== 'none') return [];
   return [
     {
+      severity: 'warning',
       message: `Pool ${pool.name} cannot use network ${network.name}: its role is none.`,
       detail: 'Unlike iSCSI, Storage Spaces Direct only uses networks that allow cluster communication.',
       place: writtenValueOf(network, 'role'),
@@ -81,9 +82,16 @@ function withoutClients(design: Checked, network: Network): readonly Found[] {
   const candidates = all.filter((other) => storagesOn(cluster, other).length === 0);
   if (network !== (all.find(hasVirtualSwitches) ?? candidates[0] ?? all[0])) return [];
   const others = candidates.filter((other) => other !== network);
+  // Without an address in one of these networks, the design may only lack the network of the clients.
+  const address = cluster.groups.all
+    .flatMap(({ resources }) => resources)
+    .find((resource) => resource.kind === 'ip_address' && networkOfAddress(cluster, resource));
   return [
     {
-      message: 'No network allows clients, so no IP address of the cluster or a role can come online.',
+      severity: address ? 'error' : 'warning',
+      message: address
+        ? `No network allows clients, so ${address.name} cannot come online.`
+        : 'No network allows clients, so no IP address of the cluster or a role can come online.',
       detail: 'Give the network of the clients the role cluster_and_client, or declare it.',
       place: writtenValueOf(network, 'role'),
       related: others.map((other) => ({ place: blockHeaderOf(other), message: `${other.name} is closed to clients.` })),

@@ -36,10 +36,7 @@ export const witnessUnsuitable: DeclarationRule = {
       const { quorum } = scope;
       const [witness, fault] = [quorum?.values.witness, faultOf(design, scope)];
       if (!witness || !fault) return [];
-      const { text, place, quoted } = witness;
-      // Designs of 0.4.0 with another spelling of a share, such as `//server/share`, must still pass `check`.
-      const isRespelt = quoted && isSharePath(text) && !place.declaration.text.startsWith(text, place.span.start + 1);
-      return { ...fault, place, ...(isRespelt && { severity: 'warning' }) };
+      return { ...fault, place: witness.place };
     }),
 };
 
@@ -94,9 +91,8 @@ function formFault(design: Checked, scope: QuorumScope, witness: WitnessValue, w
   const asDisk = witness.text.includes('\\') ? [] : useFreeDisk(design, scope);
   const problem = isWitnessUnusable(cluster, scope.quorum)
     ? `has no vote: ${why}`
-    : 'counts as a cloud witness, but is not the name of a storage account';
+    : 'is not a disk, a file share or a possible name of a storage account';
   return {
-    severity: 'warning',
     message: `The witness "${witness.text}" ${problem}.`,
     detail: String.raw`Write a share as "\\SERVER\Share", a declared disk by its name, and an account in lowercase letters and digits. For no witness, remove the attribute.`,
     related: [],

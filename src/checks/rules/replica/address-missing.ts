@@ -20,6 +20,7 @@ import type { DeclarationRule, Found } from '../../rule';
 export const replicaAddressMissing: DeclarationRule = {
   code: 'replica/address-missing',
   severity: 'warning',
+  mayReportErrors: true,
   about: ['availability_group'],
   check: (bound, { cluster }) => ofEach(allGroupsIn(bound), (group) => withoutAddress(cluster, group)),
 };
@@ -33,8 +34,12 @@ function withoutAddress(cluster: Cluster, group: Group): readonly Found[] {
   const excluded = possible.filter((owner) => !nodes.includes(owner));
   const missing = missingAddressOf(cluster, group, excluded);
   if (!missing) return [];
+  const isAutomatic = (owner: OwnerCandidate): boolean =>
+    database.replicas.some((replica) => replica.key === owner.key && replica.isAutomatic);
+  const preventsAutomaticFailover = excluded.some(isAutomatic) && nodes.filter(isAutomatic).length < 2;
   return [
     {
+      severity: preventsAutomaticFailover ? 'error' : 'warning',
       message: `Role ${missing.problem}.`,
       detail: `${capitalised(missing.remedy)}.`,
       place: blockLabelOf(database),

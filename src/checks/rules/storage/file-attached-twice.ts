@@ -4,6 +4,7 @@ import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import { isParentIn } from '../../../model/disk-chains';
 import type { Vhd, VirtualMachine } from '../../../model/elements';
+import { shouldStart } from '../../../model/owners';
 import { isSameFile, resolveInGroup } from '../../../model/paths';
 import { present, ofEach } from '../../../util/arrays';
 import { folderNamed } from '../../edits/machine-folder';
@@ -17,7 +18,7 @@ import type { DeclarationRule, Found } from '../../rule';
 /** Finds virtual hard disks that are already attached, unless they are the shared disks of a guest cluster. */
 export const fileAttachedTwice: DeclarationRule = {
   code: 'storage/file-attached-twice',
-  severity: 'warning',
+  severity: 'error',
   about: ['vhd'],
   check: (bound, design) =>
     ofEach(machinesIn(bound), (machine) => ofEach(machine.vhds, (vhd) => attachedTwice(design, machine, vhd))),
@@ -50,9 +51,15 @@ function attachedTwice(design: Checked, machine: VirtualMachine, vhd: Vhd): read
   if (locationOf(cluster, machine, vhd) !== locationOf(cluster, other, vhd)) return [];
   const message = `${vhd.name} is attached to both ${other.name} and ${machine.name}.`;
   const isSystemDisk = [machine, other].some(({ vhds }) => isSameFile(cluster, vhds[0]?.key ?? '', vhd.key));
-  if (isSystemDisk || !vhd.key.endsWith('.vhdx'))
-    return report({ message, detail: 'Only one of them can start: a system disk or a .vhd file cannot be shared.' });
-  if (facts.guestClusterOf(machine.key).some((name) => facts.guestClusterOf(other.key).includes(name))) return [];
+  const areGuestNodes = (): boolean =>
+    facts.guestClusterOf(machine.key).some((name) => facts.guestClusterOf(other.key).includes(name));
+  if (isSystemDisk || !vhd.key.endsWith('.vhdx')) {
+    const detail = 'Only one of them can start: a system disk or a .vhd file cannot be shared.';
+    const shouldBothRun = shouldStart(cluster, machine) && shouldStart(cluster, other);
+    // The design of a guest cluster may list only its shared disks.
+    return report({ message, detail, severity: shouldBothRun && !areGuestNodes() ? 'error' : 'warning' });
+  }
+  if (areGuestNodes()) return [];
   return report({ message, detail: 'If they share it on purpose, declare their guest_cluster.', severity: 'info' });
 }
 

@@ -3,7 +3,8 @@
 import type { Fix } from '../../../language/declaration';
 import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
-import { folderOf, isDiskResource, type Group, type Resource } from '../../../model/elements';
+import { folderOf, isDiskResource, isSqlServer, type Group, type Resource } from '../../../model/elements';
+import { possibleOwners } from '../../../model/owners';
 import { resolveInGroup, sharedVolumePath, type Resolution } from '../../../model/paths';
 import { availabilityGroupOf } from '../../../model/replicas';
 import type { PathValue } from '../../../model/values';
@@ -13,6 +14,7 @@ import { addDiskResources, addToCluster } from '../../edits/resources';
 import { dependencyTermsOf } from '../../queries/dependencies';
 import { clusteredRoots, diskHomeOf, isBuiltIn, isMountHalfClustered, withoutRoot } from '../../queries/disks';
 import { groupsIn } from '../../queries/elements';
+import { isSqlAgent } from '../../queries/expected-providers';
 import { describeLocalDrive } from '../../queries/files';
 import { blockLabelOf, hasSyntaxErrors } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
@@ -20,7 +22,7 @@ import type { DeclarationRule, Found } from '../../rule';
 /** Finds shares, data folders and scripts on volumes that their role cannot use on every node. */
 export const folderUnavailable: DeclarationRule = {
   code: 'storage/folder-unavailable',
-  severity: 'warning',
+  severity: 'error',
   about: ['resource', 'file_share', 'generic_script'],
   oncePerPlace: true,
   check: (bound, { cluster }) =>
@@ -50,6 +52,7 @@ function misplaced(cluster: Cluster, group: Group, resource: Resource): readonly
   const roots = clusteredRoots(cluster, group).filter((root) => !isScaleOut || sharedVolumePath.test(root));
   return [
     {
+      severity: target.kind === 'local' && mayWorkOnLocalDrive(cluster, group) ? 'warning' : 'error',
       message: `${path.text} does not move with ${resource.name}: it is on ${obstacle.where}.`,
       detail: isScaleOut
         ? 'A scale-out file server needs its shares on every node at once.'
@@ -59,6 +62,14 @@ function misplaced(cluster: Cluster, group: Group, resource: Resource): readonly
       fixes: [...(obstacle.fix ? [obstacle.fix] : []), ...roots.map((root) => moveTo(root, path))],
     },
   ];
+}
+
+/** Other software can keep its own copies, or replicate a local drive. */
+function mayWorkOnLocalDrive(cluster: Cluster, group: Group): boolean {
+  const isOtherSoftware = (other: Resource): boolean =>
+    other.kind === 'resource' && !isSqlServer(other) && !isSqlAgent(other);
+  const staysOnOneNode = group.guestCluster === undefined && possibleOwners(cluster, group).length < 2;
+  return staysOnOneNode || group.resources.some(isOtherSoftware);
 }
 
 function obstacleOf(cluster: Cluster, group: Group, resource: Resource, target: Resolution): Obstacle | undefined {

@@ -18,7 +18,7 @@ import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /**
- * Finds virtual hard disks that need more space than their disk has. Fixed disks take their full size from the start. If only the maximum size
+ * Finds virtual hard disks that need more space than their disk has. Fixed disks take their full size from the start, and others their used size. If only the maximum size
  * of dynamic and differencing disks is too large, this may be intended and is reported as information.
  */
 export const volumeOverfull: DeclarationRule = {
@@ -80,16 +80,16 @@ function overfull(design: Checked, disk: Disk): readonly Found[] {
   // Files that two virtual machines share are counted twice here. Usually there is enough space anyway.
   if (sizeOf(stored) + memory <= size) return [];
   const vhds = distinctFiles(design.cluster, stored);
-  const fixed = vhds.filter(({ isFixed }) => isFixed);
-  const taken = sizeOf(fixed);
+  const taking = vhds.filter(({ isFixed, usedSize }) => isFixed || usedSize !== undefined);
+  const taken = sumBy(taking, (file) => (file.isFixed ? file.size : file.usedSize));
   const max = sizeOf(vhds);
   const place = writtenValueOf(disk, 'size');
   if (taken > size) {
     const message = `The virtual hard disks on disk ${disk.name} need ${formatSize(taken)}, but it has only ${formatSize(size)}.`;
-    return [{ message, place, related: largest(fixed), fixes: enlarge(design, disk) }];
+    return [{ message, place, related: largest(taking), fixes: enlarge(design, disk) }];
   }
-  const left = size - sumBy(vhds, (file) => (file.isFixed ? file.size : file.usedSize));
-  if (left >= 0 && left < memory && !hasOversizedMachine(design, disk)) {
+  const left = size - taken;
+  if (left < memory && !hasOversizedMachine(design, disk)) {
     const message = `Disk ${disk.name} has ${formatMemory(left / bytesPerMb)} left, but its virtual machines reserve ${formatMemory(memory / bytesPerMb)} to save their memory.`;
     const detail = 'With the default automatic stop action, Save, a virtual machine does not start without that space.';
     // Only information: a design cannot state another automatic stop action.

@@ -1,15 +1,18 @@
 /** The rule `value/duplicate`, explained in docs/rules/value/duplicate.md. */
 
+import type { Severity } from '../../../language/declaration';
 import type { UniqueKind } from '../../../language/schema/types';
 import { blocks } from '../../../language/schema/schema';
 import { writeString } from '../../../language/tokens';
 import { readAddress, readSubnet, subnetBoundary, subnetContains, writeAddress } from '../../../model/addresses';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
+import { findGroup } from '../../../model/guest-clusters';
+import { shouldRun } from '../../../model/owners';
 import { successorOf } from '../../edits/unused-values';
 import { setValue } from '../../edits/value-fixes';
 import type { Checked } from '../../facts/types';
-import { placeOfValue, type ConstrainedValue } from '../../queries/constraints';
+import { placeOfValue, type AnyElement, type ConstrainedValue } from '../../queries/constraints';
 import { allGroupsIn } from '../../queries/elements';
 import { formatProblems } from '../../queries/text-formats';
 import { maxCopies, uniqueKeyOf, uniqueValues } from '../../queries/unique-values';
@@ -18,7 +21,7 @@ import type { DeclarationRule, Found } from '../../rule';
 /** Finds values that another element already has, although the schema says that they are unique. */
 export const duplicateValue: DeclarationRule = {
   code: 'value/duplicate',
-  severity: 'warning',
+  severity: 'error',
   about: uniqueValues.about,
   oncePerPlace: true,
   check: (bound, design) => uniqueValues.find(bound, (value) => duplicate(bound, design, value)),
@@ -50,11 +53,12 @@ function duplicate(bound: BoundDeclaration, { cluster, facts }: Checked, own: Co
     (other) => facts.uniqueValues(uniqueKeyOf({ ...own, value: other }) ?? key).length === 0,
   );
   const user = label === 'name' ? `${noun} ${first.element.name}` : `another ${noun}`;
+  const owner = element.group === undefined ? '' : ` of ${blocks[element.kind].noun} ${element.name}`;
   return [
     {
-      message: `The ${schema.unique} ${String(value)} is already used by ${user}.`,
+      message: `The ${schema.unique} ${String(value)}${owner} is already used by ${user}.`,
       detail: consequences[schema.unique],
-      severity: schema.unique === 'LUN' ? 'info' : 'warning',
+      severity: severityOf(cluster, schema.unique, element, first.element),
       place: placeOfValue(own),
       related: [{ place: placeOfValue(first), message: 'It is also used here.' }],
       fixes:
@@ -63,6 +67,16 @@ function duplicate(bound: BoundDeclaration, { cluster, facts }: Checked, own: Co
           : [],
     },
   ];
+}
+
+/** An address or a name keeps a resource offline if both of its users are meant to run in one cluster. */
+function severityOf(cluster: Cluster, kind: UniqueKind, element: AnyElement, first: AnyElement): Severity {
+  if (kind === 'LUN') return 'info';
+  const role = findGroup(cluster, element.group);
+  if (!role || !shouldRun(role)) return 'warning';
+  const firstRole = findGroup(cluster, first.group);
+  if (!firstRole) return 'error';
+  return shouldRun(firstRole) && firstRole.guestCluster === role.guestCluster ? 'error' : 'warning';
 }
 
 /** The core group has the network name of the cluster itself. Windows translates its name, `Cluster Group`. */

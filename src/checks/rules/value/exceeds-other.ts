@@ -14,7 +14,7 @@ const limited = new ValueSelection(({ atMost }) => atMost !== undefined);
 /** Finds values above the attribute that limits them in the schema. */
 export const valueExceedsOther: DeclarationRule = {
   code: 'value/exceeds-other',
-  severity: 'warning',
+  severity: 'error',
   about: limited.about,
   oncePerPlace: true,
   runsOnPartialDesign: true,
@@ -58,9 +58,12 @@ function excess(quantity: ConstrainedValue): readonly Found[] {
       : [];
   // A value in `defaults` is reported there once, and not for each block that it conflicts with.
   const [blamed, other] = own.source === element && limit.source !== element ? [limit, own] : [own, limit];
+  const { isRefused = false } = schema.atMost;
+  const where = isRefused || own.source !== limit.source ? ` in ${element.name}` : '';
   return [
     {
-      message: `${own.attribute} (${own.text}) is above ${limit.attribute} (${limit.text})${own.source === limit.source ? '' : ` in ${element.name}`}.`,
+      severity: isRefused ? 'error' : 'warning',
+      message: `${own.attribute} (${own.text}) is above ${limit.attribute} (${limit.text})${where}.`,
       detail: schema.atMost.reason,
       place: writtenValueOf(blamed.source, blamed.attribute),
       related: [{ place: writtenValueOf(other.source, other.attribute), message: `${other.attribute} is set here.` }],

@@ -1,6 +1,7 @@
 /** The rule `value/malformed`, explained in docs/rules/value/malformed.md. */
 
 import type { Place } from '../../../language/declaration';
+import type { TextFormat } from '../../../language/schema/types';
 import { writeString } from '../../../language/tokens';
 import { readAddress } from '../../../model/addresses';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
@@ -8,8 +9,8 @@ import { isAvailabilityGroup } from '../../../model/elements';
 import type { PathValue } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
 import { replaceValue } from '../../edits/value-fixes';
-import { placeOfValue, ValueSelection, type ConstrainedValue } from '../../queries/constraints';
-import { resourcesIn } from '../../queries/elements';
+import { placeOfValue, ValueSelection, type AnyElement, type ConstrainedValue } from '../../queries/constraints';
+import { machinesIn, resourcesIn } from '../../queries/elements';
 import { attributeAt, hasSyntaxErrors } from '../../queries/syntax';
 import { formatProblems, maxNameLength } from '../../queries/text-formats';
 import type { DeclarationRule, Found } from '../../rule';
@@ -20,6 +21,7 @@ const texts = new ValueSelection(({ format, type }) => format !== undefined || t
 export const malformedValue: DeclarationRule = {
   code: 'value/malformed',
   severity: 'warning',
+  mayReportErrors: true,
   about: texts.about,
   oncePerPlace: true,
   runsOnPartialDesign: true,
@@ -43,15 +45,24 @@ function malformed(bound: BoundDeclaration, value: ConstrainedValue, text: strin
   // The label of a block can be a working title, and other blocks refer to it.
   const isLabel = isName && value.attribute === undefined;
   const isReferredTo = isLabel && value.element.kind !== 'cluster';
+  const user = resourceNeeding(bound, value.element, format);
+  const severity = isLabel || (isName && isListenerName(bound, value, text)) ? 'info' : 'warning';
   return [
     {
-      message: `'${text}' ${problem}.`,
+      message: user ? `${user.name} cannot start: '${text}' ${problem}.` : `'${text}' ${problem}.`,
       detail,
       place,
-      severity: isLabel || (isName && isListenerName(bound, value, text)) ? 'info' : 'warning',
+      severity: user ? 'error' : severity,
       fixes: isReferredTo || formatProblems[format](guess) ? [] : [replaceValue(place, writeString(guess))],
     },
   ];
+}
+
+/** Returns the resource that cannot start without a valid text: an IP address, or the virtual machine of a file. */
+function resourceNeeding(bound: BoundDeclaration, element: AnyElement, format: TextFormat): AnyElement | undefined {
+  if (format === 'address') return element;
+  if (format !== 'disk file') return undefined;
+  return machinesIn(bound).find(({ vhds }) => vhds.some(({ block }) => block === element.block));
 }
 
 /** SQL Server accepts a longer name for a listener, and NetBIOS uses its beginning. */

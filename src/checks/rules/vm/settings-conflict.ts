@@ -20,7 +20,7 @@ const conflicts = [diskFormats, bootDisk, dynamicMemoryWithDevice, savingWithDev
 /** Finds settings of one virtual machine that exclude each other. */
 export const settingsConflict: DeclarationRule = {
   code: 'vm/settings-conflict',
-  severity: 'warning',
+  severity: 'error',
   about: ['generation=', 'assigned_devices=', 'guest_os='],
   oncePerPlace: true,
   check: (bound) => ofEach(machinesIn(bound), (machine) => ofEach(conflicts, (find) => find(machine, bound))),
@@ -71,8 +71,10 @@ function dynamicMemoryWithDevice(machine: VirtualMachine, bound: BoundDeclaratio
   if (!hasDevices(machine)) return [];
   const limits = (['minimum_memory', 'maximum_memory'] as const).filter((name) => machine.values[name] !== undefined);
   if (limits[0] === undefined) return [];
+  const { memory = 0, minimum_memory: minimum = memory } = machine.values;
   return [
     {
+      severity: minimum < memory ? 'error' : 'warning',
       message: `${machine.name} cannot have both dynamic memory and an assigned device.`,
       place: writtenValueOf(machineBlockWith(bound, machine, limits[0]), limits[0]),
       related: relatedSetting(machine, bound, 'assigned_devices'),
@@ -92,6 +94,7 @@ function savingWithDevice(machine: VirtualMachine, bound: BoundDeclaration): rea
   return savingSettings
     .filter(({ attribute, value }) => machine.values[attribute] === value && attributeIn(machine.block, attribute))
     .map(({ attribute, instead }) => ({
+      severity: 'warning',
       message: `${machine.name} cannot be saved, because it has an assigned device.`,
       place: writtenValueOf(machine, attribute),
       related: relatedSetting(machine, bound, 'assigned_devices'),
@@ -122,7 +125,10 @@ function guestRequirements(machine: VirtualMachine, bound: BoundDeclaration): re
   const found: Found[] = [];
   const report = (attribute: string, requirement: string, value: string, first: readonly Fix[] = []): void => {
     const isOwn = attributeIn(machine.block, attribute) !== undefined;
+    // A system that needs generation 1 cannot boot from UEFI. The other requirements are limits of support.
+    const cannotBoot = attribute === 'generation' && generation === 1;
     found.push({
+      severity: cannotBoot ? 'error' : 'warning',
       message: `${machine.name} runs ${system}, which ${requirement}.`,
       place: isOwn
         ? writtenValueOf(machine, attribute)

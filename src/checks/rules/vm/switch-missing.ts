@@ -5,7 +5,7 @@ import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine, type ClusterNode, type VirtualMachine } from '../../../model/elements';
 import { isConnected } from '../../../model/networks';
-import { possibleOwners } from '../../../model/owners';
+import { possibleOwners, shouldStart } from '../../../model/owners';
 import { hasSwitch, networksOfSwitch } from '../../../model/virtual-switches';
 import { ofEach } from '../../../util/arrays';
 import { formatList, nearest } from '../../../util/text';
@@ -23,6 +23,7 @@ import type { DeclarationRule, Found } from '../../rule';
 export const switchMissing: DeclarationRule = {
   code: 'vm/switch-missing',
   severity: 'warning',
+  mayReportErrors: true,
   about: ['virtual_switches='],
   oncePerPlace: true,
   check: (bound, { cluster }) =>
@@ -54,8 +55,10 @@ function unplugged(
   const isUnknown = nodes.length === owners.length && networksOfSwitch(cluster, name).length === 0;
   const correction = isUnknown ? useExistingSwitch(source, name, owners) : renameSwitch(cluster, nodes, name);
   const fixes = [...correction, ...addSwitch(nodes, name)];
+  const startsNowhere = nodes.length === owners.length && shouldStart(cluster, machine);
   return [
     {
+      severity: startsNowhere ? 'error' : 'warning',
       message: `${machine.name} uses virtual switch ${name}, which ${nodesLack}.`,
       detail: 'There it does not start, or has no network connection.',
       place: placeOf(machine, name),

@@ -7,6 +7,7 @@ import {
   type FromComparePage,
   type ComparisonEdit,
   type InterchangeState,
+  type RefusedInput,
 } from '../../../protocol/interchange';
 import { isPosition, isStringList } from '../../../protocol/parse';
 import { commands } from '../../shared/commands';
@@ -70,7 +71,7 @@ export async function showComparison(
   const { server } = services;
   const page = new InterchangePanel(services, 'compare', place);
   let state = start;
-  let script = '';
+  let script: string | RefusedInput = '';
   /** The edits that the page offers. They are dropped as soon as the design changes. */
   let edits: readonly ComparisonEdit[] = [];
   let textChanges = 0;
@@ -118,7 +119,10 @@ export async function showComparison(
     edit: { task: 'change the design', run: ({ edit }) => change(edit) },
     saveFixes: {
       task: 'save the fixes',
-      run: () => saveBeside(uri, { label: 'PowerShell', suffix: '-fixes.ps1' }, script),
+      run: () => {
+        if (typeof script !== 'string') throw new UserError(script.refused);
+        return saveBeside(uri, { label: 'PowerShell', suffix: '-fixes.ps1' }, script);
+      },
     },
     simulate: {
       task: 'simulate the failure',

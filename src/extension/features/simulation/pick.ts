@@ -39,6 +39,7 @@ function heading(label: string): ChoiceItem {
 }
 
 const markIcons: Readonly<Record<ChoiceOutcome['mark'], string>> = {
+  none: '$(info)',
   green: '$(pass)',
   amber: '$(warning)',
   red: '$(error)',

@@ -4,6 +4,7 @@ import { groupBy, present } from '../../../util/arrays';
 import { formatSome } from '../../../util/text';
 import { plainText } from '../draft';
 import { entryOf, enumProperty, flagProperty, recordsProperty, textProperty, type Fields } from '../read/record';
+import { isSystemVolume } from './disks';
 import { networkRoles } from './nodes';
 import { type ClusterRecords, connectedSwitches } from './records';
 import { isOfMachine, resourceTypeKey } from './resources';
@@ -32,6 +33,8 @@ export interface Problem {
   readonly isOutage: boolean;
   /** Whether it fails `--strict` even if it is not an outage. */
   readonly failsStrict?: boolean;
+  /** Whether it is a network that the cluster is told not to use. */
+  readonly isUnused?: boolean;
 }
 
 /** The enumerations of the modules FailoverClusters and Storage. */
@@ -60,6 +63,15 @@ export function problem(kind: Problem['kind'], name: string, state: string, isOu
   return { kind, name, state, isOutage };
 }
 
+/** A paused node is not a failure. Nor is a role or virtual machine that an administrator may have stopped. */
+export function isDamage({ kind, name, state, isOutage, isUnused }: Problem): boolean {
+  if (isOutage) return true;
+  if (isUnused) return false;
+  if (kind === 'group' || kind === 'virtual_machine' || kind === 'resource') return state === 'missing';
+  if (kind === 'disk') return !isSystemVolume(name);
+  return state !== 'paused';
+}
+
 function nodeProblems({ nodes }: ClusterRecords): readonly Problem[] {
   return nodes.flatMap((node) => {
     const status = stateOf(node, 'nodeStatus', 'StatusInformation');
@@ -71,7 +83,7 @@ function nodeProblems({ nodes }: ClusterRecords): readonly Problem[] {
 /** A node that is down explains the states of its interfaces, and of the networks that no other node has. */
 function networkProblems(records: ClusterRecords, downNodes: readonly string[]): readonly Problem[] {
   const nodeOf = (record: Fields): string => plainText(records.nodeNamed(textProperty(record, 'Node')) ?? '');
-  return records.all('Networks').flatMap((network) => {
+  return records.all('Networks').flatMap((network): readonly Problem[] => {
     const name = recordName(network);
     const interfaces = records.all('NetworkInterfaces').filter((record) => recordName(record, 'Network') === name);
     const running = interfaces.filter((record) => !downNodes.includes(nodeOf(record)));
@@ -82,7 +94,7 @@ function networkProblems(records: ClusterRecords, downNodes: readonly string[]):
     const state = stateOf(network, 'network') ?? 'up';
     if (state === 'up' || (state === 'partitioned' && lost.length > 0)) return lost;
     const role = enumProperty(network, 'Role', networkRoles);
-    return [problem('network', name, state, role !== 'none' && role !== 'cluster')];
+    return [{ ...problem('network', name, state, role !== 'none' && role !== 'cluster'), isUnused: role === 'none' }];
   });
 }
 

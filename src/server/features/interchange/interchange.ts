@@ -3,6 +3,7 @@
 import { blocksSimulation } from '../../../checks/codes';
 import { designToJson } from '../../../interchange/export/design';
 import { buildScript } from '../../../interchange/export/powershell/script';
+import { describeScriptRefusal } from '../../../presentation/script-refusal';
 import {
   reviewImportRequest,
   collectedCardRequest,
@@ -85,7 +86,7 @@ export function serveInterchange({ requests, workspace, createRunner }: ServerCo
   requests.handle(exportDesignRequest, 'The export', async ({ uri, to }) => {
     const analysis = await read(uri);
     if ('refused' in analysis) return analysis;
-    if (to !== 'json') return buildScript(analysis.design);
+    if (to !== 'json') return describeScriptRefusal(analysis.design) ?? buildScript(analysis.design);
     return { text: `${JSON.stringify(designToJson(analysis.design.cluster), undefined, 2)}\n`, missing: [] };
   });
 }

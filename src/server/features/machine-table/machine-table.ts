@@ -45,7 +45,7 @@ export function serveMachineTable({ requests, workspace }: ServerContext, single
     const analysis = await analysisOf(uri, true);
     if (!analysis) return null;
     const problem = simulationProblemOf(analysis);
-    if (problem !== undefined) return { verdict: { state: 'pending', title: problem, detail: '' }, cells: {} };
+    if (problem !== undefined) return { verdict: { state: 'pending' as const, title: problem, detail: '' }, cells: {} };
     const faults = await singleFaultsOf(analysis);
     if (!faults?.overview.verdict) return null;
     return {

@@ -154,6 +154,7 @@ interface Kept {
 function titleFor(result: TestedScenario | ScenarioRefusal): string {
   if (result.kind === 'refused') return '$(error) Could not be run';
   const { passed, expectations, mark, headline, questions } = result;
+  if (result.notTested !== undefined) return '$(warning) Not tested';
   if (questions[0]) return `$(warning) Passed, with ${formatQuestionCount(questions)}: ${questions[0].question}`;
   if (passed) return mark === 'green' ? '$(pass) Passed' : `$(warning) Passed · ${headline}`;
   const failed = expectations.filter((one) => !one.passed).length;

@@ -1,5 +1,6 @@
 /** Calculates the verdicts of the side bar and runs the scenarios, in the background, for one version of a design. */
 
+import { judgeScenarios } from '../../../analysis/result/verdict';
 import { runScenarioInSlices } from '../../../analysis/scenarios';
 import { hasTargets } from '../../../analysis/targets/misses';
 import type { Cluster } from '../../../model/cluster';
@@ -11,6 +12,7 @@ import { describeUntestedScenario } from '../../../presentation/result/untested'
 import {
   calculatingVerdict,
   capacityVerdict,
+  doubtRowKey,
   outdatedVerdict,
   skippedVerdict,
   type ScenarioOutcome,
@@ -23,13 +25,20 @@ const maxUnasked = { roles: 1000, scenarios: 50 } as const;
 
 function* outcomeOf(cluster: Cluster, scenario: Scenario): Generator<unknown, ScenarioOutcome, undefined> {
   const result = yield* runScenarioInSlices(cluster, scenario);
-  if ('refused' in result) return { expectations: 0, failed: [result.refused] };
-  const { verdicts } = result.run;
-  const { mark, headline } = describeResult(cluster, result.run);
+  const { name } = scenario;
+  if ('refused' in result) {
+    const { mark } = judgeScenarios(cluster, [{ name, run: undefined }]);
+    return { mark, expectations: 0, failed: [result.refused] };
+  }
+  const { run } = result;
+  const { verdicts } = run;
+  const questions = yield* scenarioQuestionViews(cluster, run);
+  const ofRun = describeResult(cluster, run);
   return {
-    ...(mark !== 'green' && { remark: headline }),
-    notTested: describeUntestedScenario(cluster, result.run),
-    questions: yield* scenarioQuestionViews(cluster, result.run),
+    mark: judgeScenarios(cluster, [{ name, run, questions }]).mark,
+    ...(ofRun.result !== 'holds' && { remark: ofRun.headline }),
+    notTested: describeUntestedScenario(cluster, run),
+    questions,
     expectations: verdicts.length,
     failed: verdicts.filter(({ passed }) => !passed).map(({ text, detail }) => `Expected ${text}: ${detail}`),
   };
@@ -70,7 +79,8 @@ export class DesignVerdicts {
     const names = (['targets', 'tolerance', 'singlePoints'] as const).filter(
       (name) => name !== 'targets' || hasTargets(cluster),
     );
-    this.failures = names.map(meanwhile);
+    const earlierDoubts = earlier?.failures.filter(({ key }) => key === doubtRowKey) ?? [];
+    this.failures = [...earlierDoubts.map(outdatedVerdict), ...names.map(meanwhile)];
     this.capacity = meanwhile('capacity');
     const failed = (error: unknown): string => {
       sources.onError(error);

@@ -1,14 +1,14 @@
 /** Files on the shares of the design's own virtual machines and roles: shares that do not exist, and needs that form a circle. */
-import { analysisFinding } from '../../../checks/codes';
-import type { Cluster } from '../../../model/cluster';
-import type { Group, Resource, VirtualMachine } from '../../../model/elements';
-import { findGroup, guestOf, membersOf } from '../../../model/guest-clusters';
-import { filePathsOf, providersBehind, providersOfPath, type StorageProvider } from '../../../model/needs/storage';
-import { unqualifiedName } from '../../../model/share-names';
-import type { PathValue } from '../../../model/values';
-import { groupBy, unique } from '../../../util/arrays';
-import { formatList } from '../../../util/text';
-import type { Finding } from '../../../language/declaration';
+import { analysisFinding } from './codes';
+import type { Cluster } from '../model/cluster';
+import type { Group, Resource, VirtualMachine } from '../model/elements';
+import { findGroup, guestOf, membersOf } from '../model/guest-clusters';
+import { filePathsOf, providersBehind, providersOfPath, type StorageProvider } from '../model/needs/storage';
+import { unqualifiedName } from '../model/share-names';
+import type { PathValue } from '../model/values';
+import { groupBy, unique } from '../util/arrays';
+import { formatList } from '../util/text';
+import type { Finding } from '../language/declaration';
 
 /** A path of a resource that leads to a share of a virtual machine or role. */
 interface ShareUse {
@@ -42,11 +42,11 @@ function neededToStart(cluster: Cluster, host: ShareUse['host']): ReadonlySet<St
 function circles(cluster: Cluster, uses: readonly ShareUse[]): readonly Finding[] {
   const reported = new Set<unknown>();
   const behind = new Map(
-    [...groupBy(uses, ({ host }) => host).keys()].map((one) => [one, neededToStart(cluster, one)]),
+    [...groupBy(uses, ({ host }) => host).keys()].map((host) => [host, neededToStart(cluster, host)]),
   );
   return uses.flatMap(({ resource, path, host }) => {
-    const user = [resource, findGroup(cluster, resource.group)].find((one) =>
-      [...(behind.get(host) ?? [])].some((other) => other === one),
+    const user = [resource, findGroup(cluster, resource.group)].find((element) =>
+      [...(behind.get(host) ?? [])].some((other) => other === element),
     );
     if (!user || reported.has(host)) return [];
     for (const [other, needs] of behind) if (needs.has(host) && behind.get(host)?.has(other)) reported.add(other);

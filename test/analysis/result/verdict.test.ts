@@ -3,9 +3,10 @@ import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { runsWithOtherVotes } from '../../../src/analysis/result/other-votes';
 import { runResult } from '../../../src/analysis/result/result';
 import { exceededRtos } from '../../../src/analysis/result/rto';
+import { judgeRun } from '../../../src/analysis/result/verdict';
 import { designFailures } from '../../../src/analysis/tolerance/single-faults';
 import { previewOfRun } from '../../../src/presentation/impact/preview';
-import { describeResult } from '../../../src/presentation/result/headline';
+import { statedResult } from '../../../src/presentation/result/headline';
 import { describeUntestedScenario } from '../../../src/presentation/result/untested';
 import { singleFaultRows } from '../../../src/presentation/tolerance/single-faults';
 import { runToEnd } from '../../../src/util/slices';
@@ -66,7 +67,7 @@ interface Case {
 
 const failsOnB = 'at 0s fail resource Store on node B';
 
-describe('the mark of a run', () => {
+describe('the verdict on a run', () => {
   it.each`
     design           | actions                                                              | expected
     ${'vm'}          | ${'at 0s fail node A'}                                               | ${'ERP'}
@@ -124,7 +125,8 @@ describe('the mark of a run', () => {
     ${'guests'}    | ${'at 0s fail node B; at 1h repair node B'}                       | ${'G1'}
   `('tries the other vote: $design, $actions', ({ design, actions, expected }: Case) => {
     const [cluster, run] = runOf(designs[design], `${actions}; expect outage of Mail below 5m`);
-    const { mark, worseVote } = runResult(cluster, run);
+    const { mark } = judgeRun(cluster, run);
+    const { worseVote } = runResult(cluster, run);
     expect([mark, worseVote?.node.name ?? '']).toEqual([expected ? 'amber' : 'green', expected]);
     expect(describeUntestedScenario(cluster, run) !== undefined).toBe(expected !== '');
   });
@@ -164,10 +166,10 @@ describe('the mark of a run', () => {
     ${'vms'}         | ${'at 0s fail node A'}                                                                                      | ${'but ERP misses its RTO. ERP is down for 41 s more than its RTO of 5 min.'}
     ${'role'}        | ${`${failsOnB}; at 1m move group Mail to B`}                                                                | ${'but a move failed. Mail did not start on B. Store fails on B'}
     ${'two'}         | ${'at 0s fail node N2'}                                                                                     | ${'but only by chance. Dynamic quorum takes the vote from one node at random. If that is N1, the cluster stops.'}
-    ${'ignored'}     | ${'at 0s fail node A'}                                                                                      | ${"but a value is ignored. 'failback_window_start = 2' is ignored."}
+    ${'ignored'}     | ${'at 0s fail node A'}                                                                                      | ${"but 'failback_window_start = 2' is ignored."}
     ${'networks'}    | ${'at 0s fail network LAN; at 0s fail network Beat; at 25s repair network LAN; at 25s repair network Beat'} | ${'ERP is down for at least 2 min 21 s; not all is tested.'}
   `('says why it is amber: $design', ({ design, actions, expected }: Case) => {
-    const { mark, headline, sentence } = describeResult(...runOf(designs[design], actions));
+    const { mark, headline, sentence } = statedResult(...runOf(designs[design], actions));
     expect(mark).toBe('amber');
     expect(`${headline}. ${sentence}`).toContain(expected);
   });
@@ -177,10 +179,24 @@ describe('the mark of a run', () => {
     expect(reason).toBe('ERP is down for 41 s more than its RTO of 5 min.');
   });
 
-  it.each(Object.entries(designs))('is also that of its row in "If it fails": %s', (_, design) => {
-    const cluster = clusterOf(design);
-    const rows = singleFaultRows(cluster, runToEnd(designFailures(new FailureSimulator(cluster))));
-    const ofRuns = rows.map(({ action }) => runResult(...runOf(design, `at ${action.replaceAll(',', '; at ')}`)).mark);
-    expect(rows.map(({ mark }) => mark)).toEqual(ofRuns);
+  it('is amber with a doubt, which only keeps the rows in "If it fails" from being green', () => {
+    const marksOf = (design: string) => {
+      const cluster = clusterOf(design);
+      const rows = singleFaultRows(cluster, runToEnd(designFailures(new FailureSimulator(cluster))));
+      return rows.map(({ mark }) => mark);
+    };
+    const withoutDoubt = marksOf(designs.ignored.replace('failback_window_start = 2', ''));
+    expect(withoutDoubt).toContain('green');
+    expect(marksOf(designs.ignored)).toEqual(withoutDoubt.map((mark) => (mark === 'green' ? 'none' : mark)));
   });
+
+  it.each(Object.entries(designs).filter(([name]) => name !== 'ignored'))(
+    'is also that of its row in "If it fails": %s',
+    (_, design) => {
+      const cluster = clusterOf(design);
+      const rows = singleFaultRows(cluster, runToEnd(designFailures(new FailureSimulator(cluster))));
+      const ofRuns = rows.map(({ action }) => judgeRun(...runOf(design, `at ${action.replaceAll(',', '; at ')}`)).mark);
+      expect(rows.map(({ mark }) => mark)).toEqual(ofRuns);
+    },
+  );
 });
