@@ -5,7 +5,7 @@ import type { Design } from '../model/design';
 import type { RefusedInput } from '../protocol/interchange';
 import { countOf, paragraph } from '../util/text';
 
-/** A notification has no room for more. */
+/** A notification has no space for more. */
 const maxShown = 3;
 
 /** Returns undefined if the script may be written. */

@@ -64,7 +64,7 @@ function doubtsOfFacts(facts: readonly UnreadFact[]): readonly FoundDoubt[] {
 
 /** An import writes a comment for each restriction that the design cannot state, and for each setting that was not read. */
 function leftOutByImport(cluster: Cluster, warnings: readonly Finding[], label: 'restriction' | 'unknown') {
-  // The file of a real cluster says these things itself.
+  // The file of a real cluster reports these facts itself.
   if (cluster.condition) return [];
   return warnings.flatMap(({ place }) => {
     const comment = place.declaration.text.slice(place.span.start, place.span.end);

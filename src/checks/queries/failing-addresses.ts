@@ -1,4 +1,4 @@
-/** Tells the findings about addresses whose failure the simulation shows. */
+/** Identifies the findings about addresses whose failure the simulation shows. */
 
 import type { Finding } from '../../language/declaration';
 import { addressProblemOf } from '../../model/address-problems';

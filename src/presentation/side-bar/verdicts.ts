@@ -278,7 +278,7 @@ const capacityAnswers: Readonly<Record<Result, string>> = {
   nothing_judged: 'is not calculated',
 };
 
-/** Shows the short answer of the capacity page. A purchase is no warning, so only a doubt makes the row one. */
+/** Shows the short answer of the capacity page. A purchase is not a warning, so only a doubt makes the row one. */
 export function capacityVerdict({
   mark,
   result,

@@ -33,7 +33,7 @@ export interface Problem {
   readonly isOutage: boolean;
   /** Whether it fails `--strict` even if it is not an outage. */
   readonly failsStrict?: boolean;
-  /** Whether it is a network that the cluster is told not to use. */
+  /** Whether it is a network with the role None, which the cluster does not use. */
   readonly isUnused?: boolean;
 }
 
