@@ -9,8 +9,8 @@ const notChosen = {
     type: 'problem',
     docs: { description: 'Marks come only from src/analysis/verdict/verdict.ts' },
     messages: {
-      mark: 'Only `judge` chooses a mark. Tell it what was found, and show the mark of its verdict.',
-      cast: 'Only `judge` creates a verdict.',
+      mark: 'Only `createVerdict` chooses a mark. Tell it what was found, and show the mark of its verdict.',
+      cast: 'Only `createVerdict` creates a verdict.',
     },
     schema: [],
   },
@@ -33,12 +33,12 @@ const notChosen = {
 const judgedInAnalysis = {
   meta: {
     type: 'problem',
-    docs: { description: 'Only the analyses tell `judge` what was found' },
-    messages: { judge: 'Screens and commands judge nothing. Call the `judge…` function of the analysis.' },
+    docs: { description: 'Only the analyses tell `createVerdict` what was found' },
+    messages: { judge: 'Screens and commands judge nothing. Call the `verdictFor…` function of the analysis.' },
     schema: [],
   },
   create(context) {
-    return { 'ImportSpecifier[imported.name="judge"]': (node) => context.report({ node, messageId: 'judge' }) };
+    return { 'ImportSpecifier[imported.name="createVerdict"]': (node) => context.report({ node, messageId: 'judge' }) };
   },
 };
 

@@ -3,7 +3,7 @@ import type { Availability } from '../analysis/availability/availability';
 import type { DowntimeContribution } from '../analysis/availability/contributions';
 import type { ExpectedDowntime } from '../analysis/availability/downtime';
 import { partialLossesAmong } from '../analysis/availability/partial-losses';
-import { neverAvailable, untestedRatedFaults, judgeAvailability } from '../analysis/availability/verdict';
+import { neverAvailable, untestedRatedFaults, verdictForAvailability } from '../analysis/availability/verdict';
 import { availabilityAssumptions, elementToRate, ratedFaults } from '../analysis/recovery/rates';
 import { faultsKey, type Fault } from '../analysis/failures/faults';
 import { servicesOf } from '../analysis/failures/services';
@@ -217,7 +217,7 @@ export function availabilityVerdict(
   availability: Availability,
   questions: readonly QuestionView[] = [],
 ): StatedVerdict {
-  return { ...judgeAvailability(cluster, availability, questions), ...describeEstimate(cluster, availability) };
+  return { ...verdictForAvailability(cluster, availability, questions), ...describeEstimate(cluster, availability) };
 }
 
 /** Returns `3 nodes and storage SAN`. */

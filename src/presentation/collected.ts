@@ -6,7 +6,7 @@ import { FailureSimulator } from '../analysis/failures/simulator';
 import { describeDown } from '../analysis/failures/wording';
 import type { Progress } from '../analysis/progress';
 import { verificationQuestions } from '../analysis/questions/survival';
-import { judgeRealCluster, type RealState } from '../analysis/tolerance/real-cluster';
+import { verdictForRealCluster, type RealState } from '../analysis/tolerance/real-cluster';
 import { verifyRequired } from '../analysis/tolerance/required';
 import type { VerifiedFailures } from '../analysis/tolerance/verdict';
 import type { UnreadFact } from '../analysis/verdict/evidence';
@@ -222,7 +222,7 @@ export function collectedVerdict(
   const hop = health.refusedHops.length > 0 ? describeRefusedHop(formatSome(health.refusedHops)) : '';
   const collection = time ? `Collected on ${time.slice(1).join(' at ')} UTC.` : '';
   return {
-    ...judgeRealCluster(cluster, realStateOf(collected, now_ms), verified),
+    ...verdictForRealCluster(cluster, realStateOf(collected, now_ms), verified),
     headline: describeCollected(collected, verified),
     sentence: paragraph(hop, collection, describeAge(collected, now_ms)),
     saidDoubts: ['not_verifiable', 'unknown', 'not_tested'],

@@ -3,7 +3,7 @@ import {
   lostByBoth,
   onlySideMeetingTargets,
   failsInBoth,
-  judgeDesigns,
+  verdictForDesigns,
   isKnownToBeSafer,
 } from '../analysis/changes/verdict';
 import { faultsKey } from '../analysis/failures/faults';
@@ -299,5 +299,8 @@ export function designsVerdict(
   questions: readonly AskedQuestion[] = [],
 ): StatedVerdict {
   const hasEffects = effects !== undefined && effects.worse.length + effects.better.length > 0;
-  return { ...judgeDesigns(comparison, names, hasEffects, questions), ...describeDesigns(comparison, names, effects) };
+  return {
+    ...verdictForDesigns(comparison, names, hasEffects, questions),
+    ...describeDesigns(comparison, names, effects),
+  };
 }

@@ -1,6 +1,6 @@
 /** The verdict on a comparison of settings, for the command and the page: is a cluster built as it is designed? */
 import type { Consequence } from '../analysis/changes/node-outcomes';
-import { judgeDifferences } from '../analysis/changes/verdict';
+import { verdictForDifferences } from '../analysis/changes/verdict';
 import type { SettingDifference } from '../interchange/compare/compare';
 import type { ClusterHealth } from '../interchange/import/cluster/health';
 import type { Cluster } from '../model/cluster';
@@ -38,7 +38,7 @@ function describeComparison(compared: ComparedSettings, names: SideNames): Verdi
 
 export function settingsVerdict(compared: ComparedSettings, names: SideNames): StatedVerdict {
   const { designs, differences, health, consequences, gap } = compared;
-  const verdict = judgeDifferences(designs, {
+  const verdict = verdictForDifferences(designs, {
     isWorse: differences.some(({ verdict }) => verdict !== 'unknown') || consequences.some(({ b }) => b.length > 0),
     isIncomplete: differences.length + consequences.length + (health?.problems.length ?? 0) > 0 || gap !== undefined,
     unknown: health?.unknown.map((what) => ({ what, isEssential: false, isReadable: true })) ?? [],

@@ -1,7 +1,7 @@
 /** Minimal cut sets as text. */
 import type { AllCutSets } from '../analysis/availability/all-cut-sets';
 import type { CutSets } from '../analysis/availability/cut-sets';
-import { judgeAllCutSets } from '../analysis/availability/verdict';
+import { verdictForAllCutSets } from '../analysis/availability/verdict';
 import { faultsKey, faultsWithoutCabledNetworks, type Fault } from '../analysis/failures/faults';
 import type { Loss } from '../analysis/failures/losses';
 import { noOutage } from '../analysis/failures/outcome';
@@ -115,7 +115,7 @@ function describeAllCutSets(cluster: Cluster, found: AllCutSets, kinds: readonly
 }
 
 export function allCutSetsVerdict(cluster: Cluster, found: AllCutSets, kinds: readonly FaultKind[]): StatedVerdict {
-  return { ...judgeAllCutSets(cluster, found), headline: describeAllCutSets(cluster, found, kinds), sentence: '' };
+  return { ...verdictForAllCutSets(cluster, found), headline: describeAllCutSets(cluster, found, kinds), sentence: '' };
 }
 
 /** Formats the cut sets that all services share, the further ones of alike services, and those of applications. */

@@ -1,7 +1,7 @@
 /** The table of planned moves: a row for each group, a column for each node, and the explanation of a cell. */
 
 import { movableGroups, planMoves, tryMove, type MoveFailure, type MovePlan } from '../analysis/moves/moves';
-import { judgeMoves } from '../analysis/moves/verdict';
+import { verdictForMoves } from '../analysis/moves/verdict';
 import { writeName } from '../language/tokens';
 import type { Cluster } from '../model/cluster';
 import { formatRounded } from '../model/duration';
@@ -209,7 +209,10 @@ function describeMoves(cluster: Cluster, { total, failed, failedRows }: MoveProg
 
 /** Returns the verdict once all moves have a result. */
 export function verdictOnMoves(cluster: Cluster, progress: MoveProgress): PageVerdictView {
-  return verdictView({ ...judgeMoves(cluster, progress.total, progress.failed), ...describeMoves(cluster, progress) });
+  return verdictView({
+    ...verdictForMoves(cluster, progress.total, progress.failed),
+    ...describeMoves(cluster, progress),
+  });
 }
 
 /** The result of the move in a cell. */

@@ -5,7 +5,7 @@ import { servicesOf, type Service } from '../../src/analysis/failures/services';
 import { groupMemoryMb } from '../../src/analysis/placement/snapshot';
 import { findRecovery } from '../../src/analysis/recovery/recovery';
 import { scenarioStatements } from '../../src/analysis/result/scenario';
-import { judgeRun } from '../../src/analysis/result/verdict';
+import { verdictForRun } from '../../src/analysis/result/verdict';
 import type { Cluster } from '../../src/model/cluster';
 import type { Group } from '../../src/model/elements';
 import { possibleOwners } from '../../src/model/owners';
@@ -333,12 +333,12 @@ describe('the result of a run', () => {
       const headlineOf = ({ cluster, run }: Simulated) =>
         markedHeadline({
           ...describeResult(cluster, run, findRecovery(cluster, run)),
-          ...judgeRun(cluster, run, runToEnd(scenarioQuestionViews(cluster, run))),
+          ...verdictForRun(cluster, run, runToEnd(scenarioQuestionViews(cluster, run))),
         }).text;
       for (const { then, passes, text: changed } of remediesOfScenario(withScenario(text, actions))) {
         const after = simulated(changed);
         expect(then).toBe(headlineOf(after));
-        expect(passes).toBe(judgeRun(after.cluster, after.run).mark !== 'red');
+        expect(passes).toBe(verdictForRun(after.cluster, after.run).mark !== 'red');
         expect(countDown(after)).toBeLessThanOrEqual(countDown(before));
       }
     });

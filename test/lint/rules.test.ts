@@ -56,8 +56,8 @@ const cases: Readonly<Record<string, readonly Case[]>> = {
     ['src/presentation', "const icons = { green: 'pass' }[mark];", 0],
   ],
   'marks(judged-in-analysis)': [
-    ['src/presentation', "import { judge } from '../analysis/verdict/verdict';", 1],
-    ['src/analysis/targets', "import { judge } from '../verdict/verdict';", 0],
+    ['src/presentation', "import { createVerdict } from '../analysis/verdict/verdict';", 1],
+    ['src/analysis/targets', "import { createVerdict } from '../verdict/verdict';", 0],
   ],
   'clarity(separate-declarations)': [
     ['src', 'const [a, b] = [1, 2];', 1],

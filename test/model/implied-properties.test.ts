@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runResult } from '../../src/analysis/result/result';
-import { judgeRun } from '../../src/analysis/result/verdict';
+import { verdictForRun } from '../../src/analysis/result/verdict';
 import { anyActions } from '../analysis/any-scenario';
 import { clusterOf } from '../support/design';
 import { propertyRuns } from '../support/property-runs';
@@ -27,7 +27,7 @@ function resultOf(text: string, lines: readonly string[]) {
   const [cluster, run] = runOf(text, [...lines, 'expect no data loss'].join(';'));
   const { refused } = runResult(cluster, run);
   return {
-    mark: judgeRun(cluster, run).mark,
+    mark: verdictForRun(cluster, run).mark,
     refused: refused.map(({ action }) => action.text),
     keepsData: run.verdicts[0]?.passed,
     outages: run.outages.map(({ subject, from_ms, to_ms }) => `${subject.name} ${from_ms} ${to_ms}`).sort(),

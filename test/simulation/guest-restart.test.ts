@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findRecovery } from '../../src/analysis/recovery/recovery';
 import { runResult } from '../../src/analysis/result/result';
-import { judgeRun } from '../../src/analysis/result/verdict';
+import { verdictForRun } from '../../src/analysis/result/verdict';
 import { describeResult } from '../../src/presentation/result/headline';
 import { recoveryView } from '../../src/presentation/result/recovery';
 import { runToEnd } from '../../src/util/slices';
@@ -36,7 +36,7 @@ it.each([
 it('does not change the resource', () => {
   const [cluster, run] = runOf(single('shutdown_action = failed'), `at 0s ${restart} A`);
   expect(run.events.filter(({ kind }) => kind === 'resource')).toEqual([]);
-  expect(judgeRun(cluster, run).mark).toBe('green');
+  expect(verdictForRun(cluster, run).mark).toBe('green');
 });
 
 it.each([

@@ -3,7 +3,7 @@ import type { Cluster } from '../../model/cluster';
 import { machinesWithoutHost } from '../../model/unclustered';
 import { faultsKey, type Fault } from '../failures/faults';
 import { gravestResult, type AskedQuestion, type Result } from '../verdict/evidence';
-import { judge, type Verdict } from '../verdict/verdict';
+import { createVerdict, type Verdict } from '../verdict/verdict';
 import type { AllCutSets } from './all-cut-sets';
 import type { Availability } from './availability';
 
@@ -32,12 +32,12 @@ function resultOfEstimate(cluster: Cluster, estimate: Availability): Result {
   return isIncomplete ? 'reservation' : 'nothing_judged';
 }
 
-export function judgeAvailability(
+export function verdictForAvailability(
   cluster: Cluster,
   estimate: Availability,
   questions: readonly AskedQuestion[],
 ): Verdict {
-  return judge([cluster], { result: resultOfEstimate(cluster, estimate), questions });
+  return createVerdict([cluster], { result: resultOfEstimate(cluster, estimate), questions });
 }
 
 /** A list of cut sets answers a question. Only an empty one says that all is well. */
@@ -48,6 +48,6 @@ function resultOfCutSets(cluster: Cluster, { alike, applications, checked, untes
   return sets.length > 0 || checked === 0 ? 'nothing_judged' : gravestResult(false, untested.length > 0);
 }
 
-export function judgeAllCutSets(cluster: Cluster, found: AllCutSets): Verdict {
-  return judge([cluster], { result: resultOfCutSets(cluster, found) });
+export function verdictForAllCutSets(cluster: Cluster, found: AllCutSets): Verdict {
+  return createVerdict([cluster], { result: resultOfCutSets(cluster, found) });
 }

@@ -4,7 +4,7 @@ import { markedComments } from '../../model/stated';
 import { servicesOf } from '../failures/services';
 import { formatAny } from '../failures/wording';
 import { gravestResult, type AskedQuestion, type Result } from '../verdict/evidence';
-import { judge, type Verdict } from '../verdict/verdict';
+import { createVerdict, type Verdict } from '../verdict/verdict';
 import { unsizedPools } from './drives';
 import type { HostsNeeded } from './hosts-needed';
 import type { Capacity } from './more-machines';
@@ -57,11 +57,11 @@ function resultOfSizing(cluster: Cluster, sizing: Sizing): Result {
   return result === 'holds' && !isLoadKnown(cluster) ? 'nothing_judged' : result;
 }
 
-export function judgeSizing(cluster: Cluster, sizing: Sizing, questions: readonly AskedQuestion[]): Verdict {
+export function verdictForSizing(cluster: Cluster, sizing: Sizing, questions: readonly AskedQuestion[]): Verdict {
   const answer = smallestPurchase(sizing);
   const tested = testedKinds(cluster, answer);
   const untestedKinds = answer.kinds.filter((kind) => !tested.includes(kind));
-  return judge([cluster], {
+  return createVerdict([cluster], {
     result: resultOfSizing(cluster, sizing),
     kinds: answer.kinds,
     untested: untestedKinds.map((kind) => `the loss of ${formatAny([kind])}`),
@@ -70,7 +70,7 @@ export function judgeSizing(cluster: Cluster, sizing: Sizing, questions: readonl
 }
 
 /** No number of further virtual machines is good or bad in itself. */
-export function judgeMoreMachines(cluster: Cluster, { survives }: Capacity): Verdict {
-  if (!isLoadKnown(cluster)) return judge([cluster], { result: 'reservation' });
-  return judge([cluster], { result: survives ? 'nothing_judged' : 'broken' });
+export function verdictForMoreMachines(cluster: Cluster, { survives }: Capacity): Verdict {
+  if (!isLoadKnown(cluster)) return createVerdict([cluster], { result: 'reservation' });
+  return createVerdict([cluster], { result: survives ? 'nothing_judged' : 'broken' });
 }

@@ -5,7 +5,7 @@ import { isMissed } from '../recovery/option';
 import { targetsWithDoubts } from '../targets/verdict';
 import { blockingDoubtOf } from '../verdict/doubted-services';
 import { gravestResult, type AskedQuestion, type Result, type UnreadFact } from '../verdict/evidence';
-import { judge, type Verdict } from '../verdict/verdict';
+import { createVerdict, type Verdict } from '../verdict/verdict';
 import { doesHarm, otherSide, type SafetyComparison, type Side } from './safer';
 import type { KindVerdict } from './safety';
 
@@ -69,14 +69,14 @@ function resultOfDesigns(comparison: SafetyComparison, hasEffects: boolean): Res
 }
 
 /** `hasEffects`: something else is worse or better in one of them. */
-export function judgeDesigns(
+export function verdictForDesigns(
   comparison: SafetyComparison,
   names: Readonly<Record<Side, string>>,
   hasEffects: boolean,
   questions: readonly AskedQuestion[],
 ): Verdict {
   const { a, b } = comparison;
-  return judge([a.design, b.design], {
+  return createVerdict([a.design, b.design], {
     result: resultOfDesigns(comparison, hasEffects),
     names: [names.a, names.b],
     questions,
@@ -92,9 +92,9 @@ export interface Differences {
 }
 
 /** Judges a design beside its earlier version, its real cluster or an inventory. */
-export function judgeDifferences(
+export function verdictForDifferences(
   designs: readonly Cluster[],
   { isWorse, isIncomplete, unknown = [] }: Differences,
 ): Verdict {
-  return judge(designs, { result: gravestResult(isWorse, isIncomplete), unknown });
+  return createVerdict(designs, { result: gravestResult(isWorse, isIncomplete), unknown });
 }

@@ -4,14 +4,19 @@ import type { Run } from '../../run/trace';
 import { present } from '../../util/arrays';
 import { formatLoss } from '../failures/wording';
 import { gravestResult, type AskedQuestion, type Evidence, type Result } from '../verdict/evidence';
-import { judge, worstVerdict, type Verdict } from '../verdict/verdict';
+import { createVerdict, worstVerdict, type Verdict } from '../verdict/verdict';
 import { runResult } from './result';
 import { untestedScenario } from './untested';
 
-export function judgeRun(cluster: Cluster, run: Run, questions: readonly AskedQuestion[] = []): Verdict {
+export function verdictForRun(cluster: Cluster, run: Run, questions: readonly AskedQuestion[] = []): Verdict {
   const { staysDown, concerns, outcome, isCutShort } = runResult(cluster, run);
   const untested = present(outcome.untested).map(({ faults }) => formatLoss(faults));
-  return judge([cluster], { result: gravestResult(staysDown, concerns.length > 0), untested, isCutShort, questions });
+  return createVerdict([cluster], {
+    result: gravestResult(staysDown, concerns.length > 0),
+    untested,
+    isCutShort,
+    questions,
+  });
 }
 
 /** A scenario that has run, or that the design refuses. */
@@ -52,13 +57,13 @@ export function evidenceOfScenarios(cluster: Cluster, scenarios: readonly TriedS
   };
 }
 
-export function judgeScenarios(cluster: Cluster, scenarios: readonly TriedScenario[], isStrict = false): Verdict {
-  return judge([cluster], { ...evidenceOfScenarios(cluster, scenarios), isStrict });
+export function verdictForScenarios(cluster: Cluster, scenarios: readonly TriedScenario[], isStrict = false): Verdict {
+  return createVerdict([cluster], { ...evidenceOfScenarios(cluster, scenarios), isStrict });
 }
 
 /** Returns the verdict on a run and on its expectations together. */
-export function judgeSimulation(cluster: Cluster, run: Run, questions: readonly AskedQuestion[]): Verdict {
-  const ofRun = judgeRun(cluster, run, questions);
+export function verdictForSimulation(cluster: Cluster, run: Run, questions: readonly AskedQuestion[]): Verdict {
+  const ofRun = verdictForRun(cluster, run, questions);
   if (run.verdicts.length === 0) return ofRun;
-  return worstVerdict([ofRun, judgeScenarios(cluster, [{ name: run.input.scenario, run, questions }])]) ?? ofRun;
+  return worstVerdict([ofRun, verdictForScenarios(cluster, [{ name: run.input.scenario, run, questions }])]) ?? ofRun;
 }

@@ -10,7 +10,7 @@ import type { DesignFailures } from '../tolerance/single-faults';
 import { evidenceOfFailures, testedInDesign } from '../tolerance/verdict';
 import { blockingDoubtOf } from '../verdict/doubted-services';
 import { gravestResult, type AskedQuestion, type Evidence } from '../verdict/evidence';
-import { judge, type Verdict } from '../verdict/verdict';
+import { createVerdict, type Verdict } from '../verdict/verdict';
 import type { TargetResult, TargetsVerdict } from './targets';
 
 const withDoubts = memoize((simulated: TargetsVerdict, cluster: Cluster): TargetsVerdict => {
@@ -37,12 +37,12 @@ function evidenceOfTargets(cluster: Cluster, simulated: TargetsVerdict): Evidenc
   };
 }
 
-export function judgeTargets(
+export function verdictForTargets(
   cluster: Cluster,
   targets: TargetsVerdict,
   questions: readonly AskedQuestion[] = [],
 ): Verdict {
-  return judge([cluster], { ...evidenceOfTargets(cluster, targets), questions });
+  return createVerdict([cluster], { ...evidenceOfTargets(cluster, targets), questions });
 }
 
 /** Checks whether the verdict on a design is about its targets. It is about its failures if these are graver. */
@@ -76,11 +76,11 @@ function evidenceOfDesign(cluster: Cluster, { failures, targets }: DesignAnswers
   };
 }
 
-export function judgeDesign(cluster: Cluster, answers: DesignAnswers): Verdict {
+export function verdictForDesign(cluster: Cluster, answers: DesignAnswers): Verdict {
   const { questions = [], scenarios = [] } = answers;
   const { result, untested = [] } = evidenceOfDesign(cluster, answers);
   const ofScenarios = evidenceOfScenarios(cluster, scenarios);
-  return judge([cluster], {
+  return createVerdict([cluster], {
     result: ofScenarios.result === 'broken' ? 'broken' : result,
     untested: [...untested, ...(ofScenarios.untested ?? [])],
     questions,
@@ -88,7 +88,7 @@ export function judgeDesign(cluster: Cluster, answers: DesignAnswers): Verdict {
 }
 
 /** Judges a design after an update from an inventory. `added` are its new findings, the gravest first. */
-export function judgeUpdate(
+export function verdictForUpdate(
   cluster: Cluster,
   answers: DesignAnswers,
   added: readonly Finding[],
@@ -97,5 +97,5 @@ export function judgeUpdate(
   const evidence = evidenceOfDesign(cluster, answers);
   const isBroken = evidence.result === 'broken' || added[0]?.severity === 'error';
   const isWorse = isBroken || hasShortage || added.length > 0;
-  return judge([cluster], isWorse ? { ...evidence, result: gravestResult(isBroken, true) } : evidence);
+  return createVerdict([cluster], isWorse ? { ...evidence, result: gravestResult(isBroken, true) } : evidence);
 }

@@ -1,7 +1,7 @@
 /** Judges a real cluster: what has failed in it already, and whether it would survive a further failure. */
 import type { Cluster } from '../../model/cluster';
 import { gravestResult, type Evidence, type UnreadFact } from '../verdict/evidence';
-import { judge, type Verdict } from '../verdict/verdict';
+import { createVerdict, type Verdict } from '../verdict/verdict';
 import { evidenceOfVerification, type VerifiedFailures } from './verdict';
 
 /** What the file of a real cluster shows without a simulation. */
@@ -16,11 +16,15 @@ export interface RealState {
 }
 
 /** `verified` is undefined if too little is known to simulate a failure. */
-export function judgeRealCluster(cluster: Cluster, state: RealState, verified: VerifiedFailures | undefined): Verdict {
+export function verdictForRealCluster(
+  cluster: Cluster,
+  state: RealState,
+  verified: VerifiedFailures | undefined,
+): Verdict {
   const { isDamaged, needsAttention, unknown } = state;
   const simulated: Evidence = verified ? evidenceOfVerification(cluster, verified) : { result: 'nothing_judged' };
   const isBroken = isDamaged || simulated.result === 'broken';
-  return judge([cluster], {
+  return createVerdict([cluster], {
     ...simulated,
     result: isBroken || needsAttention ? gravestResult(isBroken, true) : simulated.result,
     strictFailure: state.strictFailure ?? simulated.strictFailure,

@@ -9,7 +9,7 @@ import { exemptServices, servicesOf, servicesWithoutHost, type Service } from '.
 import { formatAny, formatLoss } from '../failures/wording';
 import type { MoveTest } from '../moves/moves';
 import { gravestResult, type AskedQuestion, type Evidence, type Result } from '../verdict/evidence';
-import { judge, type Verdict } from '../verdict/verdict';
+import { createVerdict, type Verdict } from '../verdict/verdict';
 import { applicationLossesIn, type ApplicationLoss } from './application-losses';
 import { isRequired, undeclaredKinds, untestedNodeSets, skipsRequiredNodes } from './required';
 import { singlePointsAmong, type DesignFailures } from './single-faults';
@@ -118,23 +118,23 @@ export function evidenceOfFailures(cluster: Cluster, tested: TestedFailures): Ev
   };
 }
 
-export function judgeFailures(
+export function verdictForFailures(
   cluster: Cluster,
   tested: TestedFailures,
   questions: readonly AskedQuestion[] = [],
 ): Verdict {
-  return judge([cluster], { ...evidenceOfFailures(cluster, tested), questions });
+  return createVerdict([cluster], { ...evidenceOfFailures(cluster, tested), questions });
 }
 
 /** Judges whether a design has a single point of failure. One that it need not survive is a reservation. */
-export function judgeSinglePoints(
+export function verdictForSinglePoints(
   cluster: Cluster,
   failures: DesignFailures,
   questions: readonly AskedQuestion[],
 ): Verdict {
   const isBroken = resultOfFailures(cluster, testedInDesign(cluster, failures)) === 'broken';
   const hasPoints = singlePointsAmong(cluster, failures.results).length > 0;
-  return judge([cluster], { result: gravestResult(hasPoints && isBroken, hasPoints), questions });
+  return createVerdict([cluster], { result: gravestResult(hasPoints && isBroken, hasPoints), questions });
 }
 
 /** What `verify` has found. */
@@ -153,6 +153,6 @@ export function evidenceOfVerification(cluster: Cluster, verified: VerifiedFailu
   return moves.length > 0 && evidence.result === 'nothing_judged' ? { ...evidence, result: 'holds' } : evidence;
 }
 
-export function judgeVerification(cluster: Cluster, verified: VerifiedFailures): Verdict {
-  return judge([cluster], evidenceOfVerification(cluster, verified));
+export function verdictForVerification(cluster: Cluster, verified: VerifiedFailures): Verdict {
+  return createVerdict([cluster], evidenceOfVerification(cluster, verified));
 }

@@ -1,4 +1,4 @@
-/** What an analysis was asked and what it has found, as `judge` takes it. */
+/** What an analysis was asked and what it has found, as `createVerdict` takes it. */
 import type { FaultKind } from '../../model/kinds';
 
 /** With a `reservation`, all that is required holds, but something else needs attention. */

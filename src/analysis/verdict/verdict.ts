@@ -1,6 +1,6 @@
 /**
  * Creates every verdict (docs/simulation.md#marks). No other file chooses a mark, or decides whether an answer passes.
- * Lint lets only the analyses call `judge`.
+ * Lint lets only the analyses call `createVerdict`.
  */
 import type { Cluster } from '../../model/cluster';
 import { findDoubts, designDoubts, type Doubt } from './doubts';
@@ -38,7 +38,7 @@ function strictFailureOf({ result, strictFailure }: Evidence, doubts: readonly D
 }
 
 /** Returns the verdict on an answer about some designs: one, or two that are compared. */
-export function judge(clusters: readonly Cluster[], evidence: Evidence): Verdict {
+export function createVerdict(clusters: readonly Cluster[], evidence: Evidence): Verdict {
   const { result, isStrict = false } = evidence;
   const doubts = findDoubts(clusters, evidence);
   const holds = result !== 'broken' && !doubts.some(({ blocks }) => blocks);
@@ -78,11 +78,11 @@ export function worstVerdict<Judged extends Verdict>(verdicts: readonly Judged[]
 }
 
 /** Returns the verdict of an answer that has nothing to judge. */
-export function judgeNothing(clusters: readonly Cluster[], isStrict = false): Verdict {
-  return judge(clusters, { result: 'nothing_judged', isStrict });
+export function verdictForNothing(clusters: readonly Cluster[], isStrict = false): Verdict {
+  return createVerdict(clusters, { result: 'nothing_judged', isStrict });
 }
 
 /** Returns the verdict for a design that cannot be simulated. `errors` are the messages that say why. */
-export function judgeUnreadable(errors: readonly string[]): Verdict {
-  return judge([], { result: 'broken', errors });
+export function verdictForUnreadable(errors: readonly string[]): Verdict {
+  return createVerdict([], { result: 'broken', errors });
 }

@@ -1,7 +1,7 @@
 /** `hacluster compare --against`: says what has become worse in each design since a revision of git. */
 
 import { findEffects } from '../../analysis/changes/effects';
-import { judgeNothing, worstVerdict } from '../../analysis/verdict/verdict';
+import { verdictForNothing, worstVerdict } from '../../analysis/verdict/verdict';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import { createDesignReader, type Design } from '../../model/design';
 import { hasCluster } from '../../model/includes';
@@ -118,7 +118,7 @@ function reviewJson(review: DesignReview): object {
 }
 
 function worstReview(reviews: readonly DesignReview[], revision: string): StatedVerdict {
-  const nothing = { ...judgeNothing([]), headline: 'There is no design to compare', sentence: '' };
+  const nothing = { ...verdictForNothing([]), headline: 'There is no design to compare', sentence: '' };
   return worstVerdict(reviews.map((review) => reviewedVerdict(review, revision))) ?? nothing;
 }
 

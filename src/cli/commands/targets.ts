@@ -8,7 +8,7 @@ import { hasTargets, type FigureName } from '../../analysis/targets/misses';
 import { checkTargets, type TargetResult, type TargetsVerdict } from '../../analysis/targets/targets';
 import { targetsWithDoubts } from '../../analysis/targets/verdict';
 import { targetOf, optionOfLoss } from '../../analysis/targets/wording';
-import { judgeUnreadable } from '../../analysis/verdict/verdict';
+import { verdictForUnreadable } from '../../analysis/verdict/verdict';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
@@ -104,7 +104,7 @@ export function targetsCommand(call: TargetsCall, stdin: Uint8Array, onProgress:
       : `nothing in ${file} has a tier. ${howToAssignTier(design.cluster)}`;
     if (onlyFile !== undefined) throw new UsageError(problem);
     if (!hasTiers) return undefined;
-    const verdict = { ...judgeUnreadable([problem]), headline: 'Not simulated', sentence: problem };
+    const verdict = { ...verdictForUnreadable([problem]), headline: 'Not simulated', sentence: problem };
     return { verdict, text: () => verdictLines(verdict), json: () => ({}) };
   };
   return designsOutcome(call, stdin, answerOf);

@@ -1,10 +1,10 @@
 /** `hacluster test`: runs the scenarios of designs and checks their expectations. */
 
 import { runResult } from '../../analysis/result/result';
-import { judgeScenarios, type TriedScenario } from '../../analysis/result/verdict';
+import { verdictForScenarios, type TriedScenario } from '../../analysis/result/verdict';
 import { runScenario } from '../../analysis/scenarios';
 import { designDoubts, ignoredValues } from '../../analysis/verdict/doubts';
-import { worstVerdict, judgeNothing, type Verdict, type Mark } from '../../analysis/verdict/verdict';
+import { worstVerdict, verdictForNothing, type Verdict, type Mark } from '../../analysis/verdict/verdict';
 import { locatorOf, type Location } from '../../interchange/diagnostics';
 import {
   testReport,
@@ -123,11 +123,11 @@ function testFile(source: SourceFile, times: Map<ScenarioResult, number>, strict
     const json = resultToJson(runResult(cluster, run), statedResult(cluster, run));
     const result = withNotes(cluster, ran, scenarioResult(run, json, locate), strict);
     times.set(result, performance.now() - start);
-    shown.set(result, { mark: judgeScenarios(cluster, [ran]).mark, ofRun: describeResult(cluster, run) });
+    shown.set(result, { mark: verdictForScenarios(cluster, [ran]).mark, ofRun: describeResult(cluster, run) });
     tried.push(ran);
   }
   // Other files can have the scenarios.
-  const verdict = judgeScenarios(cluster, tried, strict && tried.length > 0);
+  const verdict = verdictForScenarios(cluster, tried, strict && tried.length > 0);
   const doubts = designDoubts(cluster);
   const ignored = ignoredValues(cluster).map(({ text }) => text);
   const result = {
@@ -153,7 +153,8 @@ export function testCommand({ files, format, strict = false }: TestCall, stdin: 
   const report = testReport(tested.map(({ result }) => result));
   const verdicts = tested.map(({ verdict }) => verdict).filter(({ mark, passes }) => mark !== 'none' || !passes);
   const isEmpty = report.passed + report.failed === 0;
-  const worst = worstVerdict([...verdicts, ...(isEmpty ? [judgeNothing([], strict)] : [])]) ?? judgeNothing([]);
+  const worst =
+    worstVerdict([...verdicts, ...(isEmpty ? [verdictForNothing([], strict)] : [])]) ?? verdictForNothing([]);
   const verdict = { ...worst, ...describeTests(report) };
   const texts = {
     text: () => testText(tested, verdict),

@@ -1,6 +1,6 @@
 /** Turns verdicts into the output and the exit status of a command, for one design or for several. */
 
-import { judgeNothing, judgeUnreadable, worstVerdict, type Verdict } from '../../analysis/verdict/verdict';
+import { verdictForNothing, verdictForUnreadable, worstVerdict, type Verdict } from '../../analysis/verdict/verdict';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import {
   answer,
@@ -48,7 +48,7 @@ export function answerOutcome(format: Format, { verdict, text, json, stderr }: J
 /** Returns the answer for a design that cannot be used because of errors in it. `what` says what was not done. */
 export function notRunAnswer(file: string, errors: readonly Diagnostic[], what = 'Not simulated'): JudgedAnswer {
   const headline = `${what}: fix these errors first`;
-  const verdict = { ...judgeUnreadable(errors.map(({ message }) => message)), headline, sentence: '' };
+  const verdict = { ...verdictForUnreadable(errors.map(({ message }) => message)), headline, sentence: '' };
   const summary = [answer(verdict.mark, `${headline}.`)];
   return {
     verdict,
@@ -112,7 +112,7 @@ function severalDesignsOutcome(
     return found ? { ...found, file } : [];
   });
   const headline = describeFiles(answers, names.length - answers.length);
-  const nothing = { ...judgeNothing([]), headline, sentence: '' };
+  const nothing = { ...verdictForNothing([]), headline, sentence: '' };
   const worst = worstVerdict(answers.map(({ verdict }) => verdict)) ?? nothing;
   if (format === 'json') {
     const entries = answers.map(({ file, verdict, json }) => ({ file, ...verdictJson(verdict), ...json() }));

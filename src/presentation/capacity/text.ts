@@ -5,7 +5,7 @@ import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/c
 import { type Sizing, smallestPurchase } from '../../analysis/capacity/sizing';
 import { tooSmallDisks } from '../../analysis/capacity/storage';
 import { isLoadKnown } from '../../analysis/capacity/uncounted';
-import { judgeMoreMachines } from '../../analysis/capacity/verdict';
+import { verdictForMoreMachines } from '../../analysis/capacity/verdict';
 import { servicesOf } from '../../analysis/failures/services';
 import type { OpenQuestion } from '../../analysis/questions/question';
 import type { Cluster } from '../../model/cluster';
@@ -61,7 +61,7 @@ function moreLines(
   isAsked: boolean,
 ): Printout {
   const words = describeMore(nodes, cluster, found, request);
-  if (isAsked) return verdictLines({ ...judgeMoreMachines(cluster, found), ...words });
+  if (isAsked) return verdictLines({ ...verdictForMoreMachines(cluster, found), ...words });
   return [paragraph(`${words.headline}.`, isLoadKnown(cluster) && found.more > 0 && describePlacement(found))];
 }
 

@@ -16,13 +16,13 @@ import {
 import { tooSmallDisks } from '../../analysis/capacity/storage';
 import { isTested, spreadKinds } from '../../analysis/capacity/tolerance';
 import { isLoadKnown, isStorageSized, storageGaps, uncountedIn } from '../../analysis/capacity/uncounted';
-import { isEnoughToday, hasNothingToSize, judgeSizing } from '../../analysis/capacity/verdict';
+import { isEnoughToday, hasNothingToSize, verdictForSizing } from '../../analysis/capacity/verdict';
 import { possibleFaults } from '../../analysis/failures/faults';
 import type { Progress } from '../../analysis/progress';
 import { capacityQuestions } from '../../analysis/questions/capacity';
 import { withoutMemory } from '../../analysis/changes/node-outcomes';
 import type { AskedQuestion } from '../../analysis/verdict/evidence';
-import { judgeNothing } from '../../analysis/verdict/verdict';
+import { verdictForNothing } from '../../analysis/verdict/verdict';
 import type { Cluster } from '../../model/cluster';
 import { formatMemory } from '../../model/memory';
 import type { PageVerdictView } from '../../protocol/interchange';
@@ -266,7 +266,7 @@ export function sizingVerdict(
   questions: readonly AskedQuestion[] = [],
   verb?: OwnVerb,
 ): StatedVerdict {
-  return { ...judgeSizing(cluster, sizing, questions), ...describeSizing(cluster, sizing, verb) };
+  return { ...verdictForSizing(cluster, sizing, questions), ...describeSizing(cluster, sizing, verb) };
 }
 
 /** Checks whether the first answer is a priority, which makes the whole purchase unnecessary. */
@@ -320,7 +320,7 @@ export type CapacitySummary = StatedVerdict & { readonly questions?: readonly Qu
 /** Returns the verdict on the capacity of a design with a headline of a few words, for the side bar. */
 export function* capacitySummary(cluster: Cluster): Generator<Progress, CapacitySummary, undefined> {
   if (cluster.nodes.all.length === 0)
-    return { ...judgeNothing([cluster]), headline: 'No nodes yet', sentence: 'Add a node.' };
+    return { ...verdictForNothing([cluster]), headline: 'No nodes yet', sentence: 'Add a node.' };
   const sizing = yield* sizeCluster(cluster);
   if (hasNothingToSize(cluster, sizing)) return sizingVerdict(cluster, sizing);
   const questions = questionViews(cluster, yield* capacityQuestions(cluster, smallestPurchase(sizing)));

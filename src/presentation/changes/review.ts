@@ -1,6 +1,6 @@
 /** The review of a pull request, as text and as Markdown: one headline for each design, and its effects. */
 
-import { judgeDifferences } from '../../analysis/changes/verdict';
+import { verdictForDifferences } from '../../analysis/changes/verdict';
 import type { Mark } from '../../analysis/verdict/verdict';
 import type { Cluster } from '../../model/cluster';
 import { plainMarkdown } from '../../model/markdown';
@@ -42,7 +42,7 @@ function describeReview({ file, status, worse }: DesignReview, revision: string)
 export function reviewedVerdict(review: DesignReview, revision: string): StatedVerdict {
   const { cluster, status, worse } = review;
   const isIncomplete = status !== 'compared' && status !== 'unchanged';
-  const verdict = judgeDifferences(present(cluster), { isWorse: worse.length > 0, isIncomplete });
+  const verdict = verdictForDifferences(present(cluster), { isWorse: worse.length > 0, isIncomplete });
   return { ...verdict, headline: describeReview(review, revision), sentence: '' };
 }
 

@@ -3,7 +3,7 @@ import { settingsBehind } from '../../analysis/failures/losses';
 import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
 import { outageCauses, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import { machineNames } from '../../analysis/maintenance/update-host';
-import { judgeMaintenance } from '../../analysis/maintenance/verdict';
+import { verdictForMaintenance } from '../../analysis/maintenance/verdict';
 import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
 import { maintenanceSettingsOf } from '../../model/maintenance';
@@ -188,7 +188,7 @@ export function maintenanceVerdict(
   plan: Maintenance,
   questions: readonly QuestionView[],
 ): StatedVerdict {
-  return { ...judgeMaintenance(cluster, plan, questions), ...describePlan(cluster, plan) };
+  return { ...verdictForMaintenance(cluster, plan, questions), ...describePlan(cluster, plan) };
 }
 
 /** The plan as the page shows it. */

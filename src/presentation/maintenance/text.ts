@@ -2,7 +2,7 @@
 import { withoutLines, type Cite } from '../../analysis/failures/settings';
 import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
-import { judgeMaintenance } from '../../analysis/maintenance/verdict';
+import { verdictForMaintenance } from '../../analysis/maintenance/verdict';
 import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
 import { siteOf } from '../../model/sites';
@@ -136,7 +136,7 @@ export function maintenanceCommandVerdict(
   plan: Maintenance,
   questions: readonly QuestionView[],
 ): StatedVerdict {
-  const verdict = judgeMaintenance(cluster, plan, questions);
+  const verdict = verdictForMaintenance(cluster, plan, questions);
   const [obstacle = ''] = describeObstacles(plan);
   if (!plan.isPossible)
     return { ...verdict, headline: outageHeadline(plan), sentence: afterApplications(plan, `${obstacle}.`) };

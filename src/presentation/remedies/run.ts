@@ -6,7 +6,7 @@ import type { AnsweredDesign } from '../../analysis/remedies/search';
 import type { SimulatedRun } from '../../analysis/remedies/trials/after-settling';
 import { isOnlySlow, mayHaveRemedies, meetsItsTarget, runTrial } from '../../analysis/remedies/trials/run';
 import { runResult } from '../../analysis/result/result';
-import { judgeRun } from '../../analysis/result/verdict';
+import { verdictForRun } from '../../analysis/result/verdict';
 import type { Design } from '../../model/design';
 import type { Run } from '../../run/trace';
 import { mapProgress } from '../../util/slices';
@@ -21,7 +21,7 @@ import { changedFiles, offerRemedies, type OfferSearch, type RemedyHeadline } fr
 function* headlineOf({ answer: { cluster, run } }: AnsweredDesign<SimulatedRun>): Work<RemedyHeadline> {
   const recovery = yield* mapProgress(findRecoveryInSlices(cluster, run), () => ({ done: 0, total: 1 }));
   const questions = yield* scenarioQuestionViews(cluster, run);
-  const verdict = { ...describeResult(cluster, run, recovery), ...judgeRun(cluster, run, questions) };
+  const verdict = { ...describeResult(cluster, run, recovery), ...verdictForRun(cluster, run, questions) };
   const { mark, text } = markedHeadline(verdict);
   const counted = { mark, text: paragraph(text, describeExcessOfHeadline(cluster, run)) };
   // Without an outage, the headline of an untested run does not show that the change has helped.

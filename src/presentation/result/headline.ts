@@ -8,7 +8,7 @@ import { siteKeepingQuorum } from '../../analysis/result/links';
 import { movedRoles } from '../../analysis/result/moved';
 import { isClusterStop, missingVotes } from '../../analysis/result/quorum-loss';
 import { runResult, type Affected, type RunResult } from '../../analysis/result/result';
-import { judgeRun } from '../../analysis/result/verdict';
+import { verdictForRun } from '../../analysis/result/verdict';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { ResultNote } from '../../protocol/result';
@@ -302,7 +302,7 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
     })),
   ];
   return {
-    ...judgeRun(cluster, run),
+    ...verdictForRun(cluster, run),
     saidDoubts: ['not_tested', 'cut_short'],
     ...words,
     ...texts,

@@ -4,7 +4,7 @@ import { withoutLines } from '../../analysis/failures/settings';
 import { findRecovery } from '../../analysis/recovery/recovery';
 import { runResult, type Affected } from '../../analysis/result/result';
 import { untestedScenario } from '../../analysis/result/untested';
-import { judgeSimulation } from '../../analysis/result/verdict';
+import { verdictForSimulation } from '../../analysis/result/verdict';
 import type { AskedQuestion } from '../../analysis/verdict/evidence';
 import { markOfRow } from '../../analysis/verdict/verdict';
 import type { Cluster } from '../../model/cluster';
@@ -57,7 +57,7 @@ function eventLines({ events, end_ms, bounded }: Run, indent: number): Printout 
 export function simulationVerdict(cluster: Cluster, run: Run, questions: readonly AskedQuestion[]) {
   const described = describeResult(cluster, run, findRecovery(cluster, run));
   const saidDoubts = runResult(cluster, run).outcome.untested ? described.saidDoubts : (['cut_short'] as const);
-  return { ...described, ...judgeSimulation(cluster, run, questions), saidDoubts: saidDoubts ?? [] };
+  return { ...described, ...verdictForSimulation(cluster, run, questions), saidDoubts: saidDoubts ?? [] };
 }
 
 function resultLines(verdict: ReturnType<typeof simulationVerdict>): Printout {

@@ -10,7 +10,7 @@ import {
   type SingleFault,
   type DesignFailures,
 } from '../../analysis/tolerance/single-faults';
-import { judgeSinglePoints } from '../../analysis/tolerance/verdict';
+import { verdictForSinglePoints } from '../../analysis/tolerance/verdict';
 import { findDoubts } from '../../analysis/verdict/doubts';
 import type { Result } from '../../analysis/verdict/evidence';
 import type { Mark } from '../../analysis/verdict/verdict';
@@ -223,7 +223,7 @@ function singlePointsVerdict(
   questions: readonly QuestionView[],
 ): VerdictRow {
   const { atRest, results, skipped } = failures;
-  const { mark } = judgeSinglePoints(cluster, failures, questions);
+  const { mark } = verdictForSinglePoints(cluster, failures, questions);
   const points = singlePointsAmong(cluster, results).toSorted(worstFirst);
   const untested = untestedFaultsIn(results);
   const gaps = [

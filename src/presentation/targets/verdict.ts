@@ -6,9 +6,9 @@ import { decidingFigure, inheritedMisses, missingFactsOf } from '../../analysis/
 import type { TargetResult, TargetsVerdict } from '../../analysis/targets/targets';
 import {
   targetsWithDoubts,
-  judgeTargets,
+  verdictForTargets,
   targetsLead,
-  judgeDesign,
+  verdictForDesign,
   type DesignAnswers,
 } from '../../analysis/targets/verdict';
 import { describeStatus, describeMissing, formatHolderCount, formatHolders } from '../../analysis/targets/wording';
@@ -190,7 +190,7 @@ export function verdictOnTargets(
   found: TargetsVerdict,
   questions: readonly AskedQuestion[] = [],
 ): DesignVerdict {
-  return { ...judgeTargets(cluster, found, questions), ...describeTargets(cluster, found) };
+  return { ...verdictForTargets(cluster, found, questions), ...describeTargets(cluster, found) };
 }
 
 function describeDesign(cluster: Cluster, { failures, targets: found }: DesignAnswers): DesignWords {
@@ -211,7 +211,7 @@ function describeDesign(cluster: Cluster, { failures, targets: found }: DesignAn
 
 /** Returns the verdict on a whole design. One with tiers leads with its targets. */
 export function leadingVerdict(cluster: Cluster, answers: DesignAnswers): DesignVerdict {
-  return { ...judgeDesign(cluster, answers), ...describeDesign(cluster, answers) };
+  return { ...verdictForDesign(cluster, answers), ...describeDesign(cluster, answers) };
 }
 
 function settable(text: string, attribute: string, kind: string, name: string): Assumption {

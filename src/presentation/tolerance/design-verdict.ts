@@ -19,7 +19,7 @@ import {
   survivedKinds,
   requiredAmong,
   canTestFailures,
-  judgeFailures,
+  verdictForFailures,
   type TestedFailures,
 } from '../../analysis/tolerance/verdict';
 import type { AskedQuestion } from '../../analysis/verdict/evidence';
@@ -384,7 +384,7 @@ export function designVerdict(
   tested: TestedFailures,
   questions: readonly AskedQuestion[] = [],
 ): DesignVerdict {
-  return { ...judgeFailures(cluster, tested, questions), ...describeTested(cluster, tested) };
+  return { ...verdictForFailures(cluster, tested, questions), ...describeTested(cluster, tested) };
 }
 
 /** Returns a verdict whose headline begins with the name of what it is about, as commands and reports say it. */

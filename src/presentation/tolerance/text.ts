@@ -7,7 +7,7 @@ import { triesRestarts } from '../../analysis/questions/other-owners';
 import { triedLocationKinds } from '../../analysis/questions/survival';
 import {
   testedInVerification,
-  judgeVerification,
+  verdictForVerification,
   canTestFailures,
   type VerifiedFailures,
 } from '../../analysis/tolerance/verdict';
@@ -58,7 +58,7 @@ export interface ShownVerification extends VerifiedFailures {
 
 export function verificationVerdict(cluster: Cluster, verified: VerifiedFailures): DesignVerdict {
   const tested = testedInVerification(cluster, verified.verification);
-  return { ...judgeVerification(cluster, verified), ...describeTested(cluster, tested) };
+  return { ...verdictForVerification(cluster, verified), ...describeTested(cluster, tested) };
 }
 
 function describeVerification(cluster: Cluster, verified: VerifiedFailures, verdict: DesignVerdict): VerdictWords {

@@ -6,7 +6,7 @@ import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import { isMissed } from '../../analysis/recovery/option';
 import { targetsOfDesign } from '../../analysis/targets/misses';
-import { judgeUpdate } from '../../analysis/targets/verdict';
+import { verdictForUpdate } from '../../analysis/targets/verdict';
 import { designFailures } from '../../analysis/tolerance/single-faults';
 import { checkDesign } from '../../checks/check';
 import { blocksSimulation } from '../../checks/codes';
@@ -179,7 +179,7 @@ export function* verdictAfterUpdate({
   );
   const [title, other] = added.length > 0 ? [`has ${formatList(counts)}`, verdict.predicate] : [verdict.predicate];
   const reason = added[0]?.message ?? (verdict.result !== 'holds' && !missesTargets && verdict.sentence);
-  const judged = judgeUpdate(design.cluster, answers, added, shortage !== '');
+  const judged = verdictForUpdate(design.cluster, answers, added, shortage !== '');
   const isSaidAsDoubt = added[0] && isSamePlace(judged.doubts[0]?.places?.[0], added[0].place);
   return verdictView({
     ...judged,

@@ -5,7 +5,7 @@ import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { untestedAmong } from '../../../src/analysis/failures/untested';
 import { findRecovery } from '../../../src/analysis/recovery/recovery';
 import { runResult } from '../../../src/analysis/result/result';
-import { judgeRun } from '../../../src/analysis/result/verdict';
+import { verdictForRun } from '../../../src/analysis/result/verdict';
 import { addressInstructions } from '../../../src/presentation/recovery/addresses';
 import { designVerdict } from '../../../src/presentation/tolerance/design-verdict';
 import { runOf } from '../../simulation/support';
@@ -48,7 +48,7 @@ describe('what is down', () => {
     const cluster = clusterOf(`${base}${files}group Office { owner = B  file_share Letters { path = "S:\\Letters" } }`);
     expect(namesOf(new FailureSimulator(cluster).atRest.down)).toEqual(['Office']);
     const run = runOf(cluster, ['0s fail witness']);
-    const { mark } = judgeRun(cluster, run);
+    const { mark } = verdictForRun(cluster, run);
     const { affected } = runResult(cluster, run);
     expect([mark, ...namesOf(affected.map(({ subject }) => subject))]).toEqual(['amber', 'Office']);
   });

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { runResult } from '../../../src/analysis/result/result';
-import { judgeRun } from '../../../src/analysis/result/verdict';
+import { verdictForRun } from '../../../src/analysis/result/verdict';
 import { faultKinds } from '../../../src/model/kinds';
 import { formatAction } from '../../../src/presentation/verdict';
 import { runOf } from '../../simulation/support';
@@ -71,13 +71,13 @@ it.each<readonly [what: string, design: string, fault: string, down: string, not
   const run = runOf(cluster, outcome.actions.map(formatAction));
   for (const one of [outcome, runResult(cluster, run).outcome])
     expect([one.down, one.notTested].map((some) => some.map(({ name }) => name).join(' '))).toEqual([down, notTested]);
-  expect(judgeRun(cluster, run).mark).toBe(down ? 'red' : notTested ? 'amber' : 'green');
+  expect(verdictForRun(cluster, run).mark).toBe(down ? 'red' : notTested ? 'amber' : 'green');
 });
 
 it.each([[['0s fail storage NAS', '1h repair storage NAS']], [['0s disconnect node A from storage NAS']]])(
   'a run is amber if it takes what is not tested, even for a while: %j',
   (actions) => {
     const cluster = clusterOf(twoStorages + vm('V'));
-    expect(judgeRun(cluster, runOf(cluster, actions)).mark).toBe('amber');
+    expect(verdictForRun(cluster, runOf(cluster, actions)).mark).toBe('amber');
   },
 );

@@ -6,7 +6,7 @@ import { allDown, isFatal, isUntested, type Outcome } from '../../../src/analysi
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { runResult } from '../../../src/analysis/result/result';
 import { reportedFailures } from '../../../src/analysis/report/failures';
-import { judgeRun } from '../../../src/analysis/result/verdict';
+import { verdictForRun } from '../../../src/analysis/result/verdict';
 import { verifyTolerance } from '../../../src/analysis/tolerance/verify';
 import { faultKinds } from '../../../src/model/kinds';
 import { analyzeDesign, verdictOfDesign } from '../../../src/presentation/grid/page';
@@ -62,7 +62,7 @@ it('a design has one answer', () => {
     for (const single of failures.results.filter((one) => isFatal(one) || isUntested(one))) {
       const run = simulator.run(single.actions);
       const { outcome } = runResult(cluster, run);
-      expect(judgeRun(cluster, run).mark).not.toBe('green');
+      expect(verdictForRun(cluster, run).mark).not.toBe('green');
       expect(new Set(allDown(outcome))).toEqual(new Set(allDown(single)));
       expect([...outcome.down, ...outcome.notTested]).toEqual(expect.arrayContaining([...single.notTested]));
     }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { judgeSimulation } from '../../../src/analysis/result/verdict';
+import { verdictForSimulation } from '../../../src/analysis/result/verdict';
 import { runScenario } from '../../../src/analysis/scenarios';
 import { scenarioQuestionViews } from '../../../src/presentation/questions/scenarios';
 import { scenarioVerdict } from '../../../src/presentation/side-bar/verdicts';
@@ -72,7 +72,10 @@ describe('the open questions of a scenario', () => {
 
   it('make its row in the side bar amber', () => {
     const questions = questionsOf(asking);
-    const { mark } = judgeSimulation(...runOf(usual, 'at 0s fail node E; expect outage of WEB below 7m'), questions);
+    const { mark } = verdictForSimulation(
+      ...runOf(usual, 'at 0s fail node E; expect outage of WEB below 7m'),
+      questions,
+    );
     expect(scenarioVerdict({ mark, expectations: 1, failed: [], questions })).toMatchObject({
       tone: 'warning',
       description: 'passed, with 1 open question',

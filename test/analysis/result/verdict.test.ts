@@ -3,7 +3,7 @@ import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { runsWithOtherVotes } from '../../../src/analysis/result/other-votes';
 import { runResult } from '../../../src/analysis/result/result';
 import { exceededRtos } from '../../../src/analysis/result/rto';
-import { judgeRun } from '../../../src/analysis/result/verdict';
+import { verdictForRun } from '../../../src/analysis/result/verdict';
 import { designFailures } from '../../../src/analysis/tolerance/single-faults';
 import { previewOfRun } from '../../../src/presentation/impact/preview';
 import { statedResult } from '../../../src/presentation/result/headline';
@@ -125,7 +125,7 @@ describe('the verdict on a run', () => {
     ${'guests'}    | ${'at 0s fail node B; at 1h repair node B'}                       | ${'G1'}
   `('tries the other vote: $design, $actions', ({ design, actions, expected }: Case) => {
     const [cluster, run] = runOf(designs[design], `${actions}; expect outage of Mail below 5m`);
-    const { mark } = judgeRun(cluster, run);
+    const { mark } = verdictForRun(cluster, run);
     const { worseVote } = runResult(cluster, run);
     expect([mark, worseVote?.node.name ?? '']).toEqual([expected ? 'amber' : 'green', expected]);
     expect(describeUntestedScenario(cluster, run) !== undefined).toBe(expected !== '');
@@ -195,7 +195,9 @@ describe('the verdict on a run', () => {
     (_, design) => {
       const cluster = clusterOf(design);
       const rows = singleFaultRows(cluster, runToEnd(designFailures(new FailureSimulator(cluster))));
-      const ofRuns = rows.map(({ action }) => judgeRun(...runOf(design, `at ${action.replaceAll(',', '; at ')}`)).mark);
+      const ofRuns = rows.map(
+        ({ action }) => verdictForRun(...runOf(design, `at ${action.replaceAll(',', '; at ')}`)).mark,
+      );
       expect(rows.map(({ mark }) => mark)).toEqual(ofRuns);
     },
   );

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { blockingDoubtOf } from '../../../src/analysis/verdict/doubted-services';
 import { designDoubts } from '../../../src/analysis/verdict/doubts';
 import type { Evidence } from '../../../src/analysis/verdict/evidence';
-import { judge, markOfRow, worstVerdict } from '../../../src/analysis/verdict/verdict';
+import { createVerdict, markOfRow, worstVerdict } from '../../../src/analysis/verdict/verdict';
 import { firstLines } from '../../../src/presentation/stated-verdict';
 import { clusterOf } from '../../support/design';
 import { plainShape, soundDesign, spoilers, type DoubtOfAnswer } from './sound-design';
@@ -36,18 +36,22 @@ describe('a verdict', () => {
     ['lacks a fact, and is strict', { result: 'holds', isStrict: true, unknown: unknown(false) }, 'amber', false],
     ['lacks an unreadable fact', { result: 'holds', isStrict: true, unknown: unknown(false, false) }, 'amber', true],
   ])('that %s', (_, evidence, mark, passes) => {
-    expect(judge([clusterOf(sound)], evidence)).toMatchObject({ mark, passes });
+    expect(createVerdict([clusterOf(sound)], evidence)).toMatchObject({ mark, passes });
   });
 
   it('is worse if it does not pass', () => {
-    const reserved = judge([], { result: 'reservation' });
-    const untested = judge([], { result: 'holds', ...ofAnswers.not_tested });
-    expect(worstVerdict([judge([], { result: 'holds' }), reserved, untested])).toBe(untested);
+    const reserved = createVerdict([], { result: 'reservation' });
+    const untested = createVerdict([], { result: 'holds', ...ofAnswers.not_tested });
+    expect(worstVerdict([createVerdict([], { result: 'holds' }), reserved, untested])).toBe(untested);
   });
 
   it('lists the doubts that block first', () => {
     const cluster = clusterOf(spoilers.ignored_value.spoil(sound));
-    const { doubts } = judge([cluster], { result: 'holds', ...ofAnswers.not_tested, ...ofAnswers.open_question });
+    const { doubts } = createVerdict([cluster], {
+      result: 'holds',
+      ...ofAnswers.not_tested,
+      ...ofAnswers.open_question,
+    });
     expect(doubts.map(({ code }) => code)).toEqual(['not_tested', 'ignored_value', 'open_question']);
   });
 
@@ -56,7 +60,7 @@ describe('a verdict', () => {
     ['reservation', 'It holds. Virtual machine Odd has an error', false],
     ['broken', 'It holds', true],
   ] as const)('that %s says its gravest doubt once', (result, headline, isNamedBelow) => {
-    const verdict = judge([clusterOf(spoilers.error.spoil(sound))], { result });
+    const verdict = createVerdict([clusterOf(spoilers.error.spoil(sound))], { result });
     const lines = firstLines({ ...verdict, headline: 'It holds', sentence: '' });
     expect([lines.headline, lines.ofDoubt.includes('has an error')]).toEqual([headline, isNamedBelow]);
   });

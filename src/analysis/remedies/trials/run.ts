@@ -7,7 +7,7 @@ import { possibleFaults } from '../../failures/faults';
 import { type Affected, runResult, type RunResult } from '../../result/result';
 import { exceededRtos, meetsRto } from '../../result/rto';
 import { runSubject, subjectRole } from '../../result/subject';
-import { judgeRun } from '../../result/verdict';
+import { verdictForRun } from '../../result/verdict';
 import { changedProblems, type Problems } from '../problems';
 import type { RemedyTrial } from '../search';
 import { holdsFromOtherStarts, type SimulatedRun } from './after-settling';
@@ -67,7 +67,7 @@ export function mayHaveRemedies(simulated: SimulatedRun): boolean {
 /** A green run whose subject meets its RTO is as good as its design requires. It only gets remedies on request. */
 export function meetsItsTarget({ cluster, run }: SimulatedRun): boolean {
   const subject = runSubject(cluster, run)?.subject;
-  if (!subject || judgeRun(cluster, run).result !== 'holds') return false;
+  if (!subject || verdictForRun(cluster, run).result !== 'holds') return false;
   // A guest cluster has no tier, but its roles can.
   const role = subject.kind === 'guest_cluster' ? subjectRole(cluster, run) : undefined;
   return meetsRto(cluster, run, role ? subjectOfMember(role) : subject);

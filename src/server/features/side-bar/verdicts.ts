@@ -1,6 +1,6 @@
 /** Calculates the verdicts of the side bar and runs the scenarios, in the background, for one version of a design. */
 
-import { judgeScenarios } from '../../../analysis/result/verdict';
+import { verdictForScenarios } from '../../../analysis/result/verdict';
 import { runScenarioInSlices } from '../../../analysis/scenarios';
 import { hasTargets } from '../../../analysis/targets/misses';
 import type { Cluster } from '../../../model/cluster';
@@ -27,7 +27,7 @@ function* outcomeOf(cluster: Cluster, scenario: Scenario): Generator<unknown, Sc
   const result = yield* runScenarioInSlices(cluster, scenario);
   const { name } = scenario;
   if ('refused' in result) {
-    const { mark } = judgeScenarios(cluster, [{ name, run: undefined }]);
+    const { mark } = verdictForScenarios(cluster, [{ name, run: undefined }]);
     return { mark, expectations: 0, failed: [result.refused] };
   }
   const { run } = result;
@@ -35,7 +35,7 @@ function* outcomeOf(cluster: Cluster, scenario: Scenario): Generator<unknown, Sc
   const questions = yield* scenarioQuestionViews(cluster, run);
   const ofRun = describeResult(cluster, run);
   return {
-    mark: judgeScenarios(cluster, [{ name, run, questions }]).mark,
+    mark: verdictForScenarios(cluster, [{ name, run, questions }]).mark,
     ...(ofRun.result !== 'holds' && { remark: ofRun.headline }),
     notTested: describeUntestedScenario(cluster, run),
     questions,
