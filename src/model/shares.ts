@@ -1,9 +1,10 @@
 /** SMB file shares: the disks that are shares, who serves the share in a path, and which disk holds its files. */
 
+import { present } from '../util/arrays';
 import { memoize } from '../util/memoize';
 import type { Cluster } from './cluster';
 import { findComputer } from './collection';
-import { fullNameOf, matchComputer, namesWithDomain, shortNameOf } from './computer-names';
+import { fullNameOf, isSameComputer, matchComputer, namesWithDomain, shortNameOf } from './computer-names';
 import type { ClusterNode, Disk, Group, Resource, Server, Storage, VirtualMachine } from './elements';
 import { findGroup } from './guest-clusters';
 import { declaredSpellingOf, declaredVolumeOf, resolveInGroup, resolvePath } from './paths';
@@ -11,6 +12,9 @@ import { unqualifiedName } from './share-names';
 
 /** A computer or role of the design that serves file shares. */
 export type ShareHost = Server | ClusterNode | VirtualMachine | Group;
+
+/** An element whose name a path `\\server\share` can contain. */
+export type Computer = Storage | ShareHost | Resource;
 
 /** Checks whether a disk is a file share that belongs to no group. All connected nodes can use it at the same time. */
 export function isShare(cluster: Cluster, { key, values }: Disk): boolean {
@@ -44,7 +48,7 @@ export function diskOfPath(cluster: Cluster, path: string, found = resolvePath(c
 }
 
 /** Returns the share of a file server of the design. */
-function fileShareOf(cluster: Cluster, server: string, share: string): FileShare | undefined {
+export function fileShareOf(cluster: Cluster, server: string, share: string): FileShare | undefined {
   // A share is only found by its name alone if nothing else has that name.
   const named = cluster.resources.get(share.toLowerCase());
   const role = named?.kind === 'file_share' ? findGroup(cluster, named.group) : roleNamedLike(cluster, server);
@@ -71,13 +75,22 @@ export function hasComputerName(role: Group, server: string): boolean {
   return matchComputer(server, computerNamesOf(role)) !== undefined;
 }
 
-/** Returns the names under which clients find a role: its network names, addresses and file server. A scale-out file server also has that of the role. */
-function computerNamesOf({ key, resources }: Group): readonly string[] {
-  return resources.flatMap((one) => {
-    if (one.kind === 'file_server') return one.values.scale_out ? [key, one.key] : [one.key];
-    if (one.kind === 'ip_address') return one.values.address ?? [];
-    return one.kind === 'network_name' ? [one.key, one.values.computer_name?.toLowerCase() ?? one.key] : [];
-  });
+/** Returns the names under which clients find a resource. */
+function namesOfResource(resource: Resource): readonly string[] {
+  if (resource.kind === 'file_server') return [resource.key];
+  if (resource.kind === 'ip_address') return present(resource.values.address);
+  if (resource.kind !== 'network_name') return [];
+  return [resource.key, resource.values.computer_name?.toLowerCase() ?? resource.key];
+}
+
+/** A scale-out file server also has the name of its role. */
+function ownNamesOfRole({ key, resources }: Group): readonly string[] {
+  return resources.some((resource) => resource.kind === 'file_server' && resource.values.scale_out) ? [key] : [];
+}
+
+/** Returns the names under which clients find a role: its network names, addresses and file server. */
+function computerNamesOf(role: Group): readonly string[] {
+  return [...ownNamesOfRole(role), ...role.resources.flatMap(namesOfResource)];
 }
 
 /** Returns the roles of the cluster and its guest clusters by their computer names. */
@@ -104,16 +117,35 @@ export function computerOfPath(cluster: Cluster, path: string): string {
   return fullNameOf(written, [declared]);
 }
 
+function fileStorageNamed({ storages }: Cluster, computer: string): Storage | undefined {
+  const storage = findComputer(storages, computer);
+  return storage?.values.kind === 'smb' ? storage : undefined;
+}
+
+function hostsNamed(cluster: Cluster, computer: string): readonly ShareHost[] {
+  return [
+    findComputer(cluster.servers, computer) ?? findComputer(cluster.nodes, computer),
+    findComputer(cluster.virtualMachines, computer) ?? roleOfComputer(cluster, computer),
+  ].filter((host) => host !== undefined);
+}
+
 /**
  * Returns what the design declares for a path `\\server\share\…`: the share as a disk, or else a storage of kind smb
  * with the name of the computer; and the server, node, virtual machine or role of that name.
  */
 export function providersOfShare(cluster: Cluster, path: string): readonly (Disk | Storage | ShareHost)[] {
   const computer = computerOfPath(cluster, path);
-  const storage = findComputer(cluster.storages, computer);
-  return [
-    shareOfPath(cluster, path) ?? (storage?.values.kind === 'smb' ? storage : undefined),
-    findComputer(cluster.servers, computer) ?? findComputer(cluster.nodes, computer),
-    findComputer(cluster.virtualMachines, computer) ?? roleOfComputer(cluster, computer),
-  ].filter((provider) => provider !== undefined);
+  const storage = shareOfPath(cluster, path) ?? fileStorageNamed(cluster, computer);
+  return [...present(storage), ...hostsNamed(cluster, computer)];
+}
+
+/** Returns the elements that have the name of a computer. For a role, these are the resources that give it the name. */
+export function computersNamed(cluster: Cluster, computer: string): readonly Computer[] {
+  const includesName = (names: readonly string[]): boolean => names.some((name) => isSameComputer(computer, name));
+  const partsOf = (role: Group): readonly Computer[] => [
+    ...(includesName(ownNamesOfRole(role)) ? [role] : []),
+    ...role.resources.filter((resource) => includesName(namesOfResource(resource))),
+  ];
+  const hosts = hostsNamed(cluster, computer).flatMap((host) => (host.kind === 'group' ? partsOf(host) : host));
+  return [...hosts, ...present(fileStorageNamed(cluster, computer))];
 }

@@ -1,13 +1,13 @@
 /** Deletes elements from a design, together with the references that mean nothing without them. */
 
 import type { Edit, Place } from '../../language/declaration';
+import { blockSchema } from '../../language/schema/schema';
 import { endOfLine } from '../../language/span';
 import { writeName } from '../../language/tokens';
 import type { Attribute, Block, Item } from '../../language/tree';
 import { affinityRulesOf } from '../../model/affinity';
 import { blocksIn } from '../../model/bind/element';
 import type { Cluster } from '../../model/cluster';
-import { findComputer } from '../../model/collection';
 import type { Design } from '../../model/design';
 import { isAvailabilityGroup, type ClusterNode, type Group, type Resource, type Scenario } from '../../model/elements';
 import { filePathsOf, providersOfPath } from '../../model/needs/storage';
@@ -19,6 +19,8 @@ import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome } from '../../util/text';
 import { groupMbAtStart } from '../queries/load';
 import { nameIndexOf, referencesOf, resolveReference } from '../queries/names';
+import { pathNamesOf } from '../queries/path-names';
+import { blocksAround } from '../queries/syntax';
 import { classKeysOf } from './anti-affinity';
 import { nodesByFreeMemory } from './change-element';
 import { removeNeeds } from './dependency';
@@ -138,8 +140,6 @@ function unnamedUsers(cluster: Cluster, isDeleted: (place: Place) => boolean, ne
   };
   const isLost = (path: string, group: string): boolean => {
     const found = resolvePath(cluster, path);
-    // The volume or the network name can go while its disk or role stays.
-    const names = found.kind === 'share' ? [findComputer(cluster.resources, found.server)] : [];
     // A GUID in `guid_on` goes with the last node that knows it.
     const knowing =
       found.kind === 'volume' && found.by === 'node_guid'
@@ -148,7 +148,7 @@ function unnamedUsers(cluster: Cluster, isDeleted: (place: Place) => boolean, ne
     return [
       ...(knowing.every(isGone) ? knowing : []),
       ...providersOfPath(cluster, path, group),
-      ...names,
+      // The volume can go while its disk stays.
       declaredVolumeOf(found)?.volume,
     ].some(isMissed);
   };
@@ -172,6 +172,24 @@ function unnamedUsers(cluster: Cluster, isDeleted: (place: Place) => boolean, ne
     ...[...users, ...mounted].map(({ name }) => name),
     ...witnesses.map((one) => (one === cluster ? 'the witness' : `the witness of ${one.name}`)),
   ];
+}
+
+/** Returns those whose paths name a deleted computer or share. What they need is added to `needed`. */
+function usersInPaths(design: Design, isDeleted: (place: Place) => boolean, needed: Place[]): readonly string[] {
+  return pathNamesOf(design).flatMap(({ place, elements }) => {
+    const missed = isDeleted(place) ? [] : elements.map(placeOf).filter(isDeleted);
+    if (missed.length === 0) return [];
+    needed.push(...missed);
+    return userOfPath(design.cluster, place);
+  });
+}
+
+function userOfPath(cluster: Cluster, place: Place): string {
+  const blocks = blocksAround(place);
+  const isWitness = blocks.at(-1)?.keyword.text === 'quorum';
+  const user = blocks.findLast(({ keyword }) => blockSchema(keyword.text)?.label === 'name')?.label?.text;
+  if (!isWitness) return user ?? 'the defaults';
+  return blocks[0] === cluster.settings?.block ? 'the witness' : `the witness of ${user ?? ''}`;
 }
 
 /**
@@ -313,7 +331,7 @@ export function deleteElements(design: Design, elements: readonly BlockAt[]): De
   const isDeleted = insideOf(deleted);
   const owners = newOwners(cluster, isDeleted);
   const needed: Place[] = [];
-  const users = [...unnamedUsers(cluster, isDeleted, needed)];
+  const users = [...unnamedUsers(cluster, isDeleted, needed), ...usersInPaths(design, isDeleted, needed)];
   const hasOtherCopies = [...cluster.replications.all, ...cluster.backups.all].some(
     (copy) => !isDeleted(placeOf(copy)),
   );

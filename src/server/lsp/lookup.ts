@@ -5,13 +5,16 @@
 import type { Location } from 'vscode-languageserver';
 import {
   resolveReference,
+  declaredNameOf,
   nameIndexOf,
   referencesOf,
   type DeclaredName,
   type NameIndex,
   type Reference,
 } from '../../checks/queries/names';
-import type { Declaration, Place } from '../../language/declaration';
+import { pathNamesIn, pathNamesOf } from '../../checks/queries/path-names';
+import { blockLabelOf } from '../../checks/queries/syntax';
+import { isSamePlace, type Declaration, type Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import { resourceKeywords } from '../../language/schema/group';
 import { attributeSchema, blockSchema } from '../../language/schema/schema';
@@ -22,6 +25,7 @@ import { windowsPath } from '../../model/bind/read-value';
 import { blocksIn } from '../../model/bind/element';
 import type { Design } from '../../model/design';
 import { namespaces, type Namespace } from '../../model/kinds';
+import type { Computer } from '../../model/shares';
 
 /** A document in its current version, and the design it belongs to. */
 export interface NamedSubject {
@@ -123,6 +127,9 @@ export function nameAt({ design }: NamedSubject, { declaration, offset, blocks }
   const reference = referencesIn(design, declaration).find(({ ref }) => spanTouches(ref.place.span, offset));
   const meaning = reference && resolveReference(names, reference);
   if (reference && meaning) return { span: reference.ref.place.span, declared: meaning };
+  const inPath = pathNamesIn(design.cluster, declaration).find(({ place }) => spanTouches(place.span, offset));
+  const [computer] = inPath?.elements ?? [];
+  if (inPath && computer) return { span: inPath.place.span, declared: declaredNameOf(design.cluster, computer) };
   const block = blocks.at(-1);
   const label = block?.label;
   if (!label || !spanTouches(label.span, offset)) return undefined;
@@ -186,7 +193,7 @@ export function namespacesOf(design: Design, { declared }: ElementUses): readonl
   );
 }
 
-/** Returns every place where the name of an element is written, its declaration first, without duplicates. */
+/** Returns the places where the name of an element is written alone, its declaration first, without duplicates. */
 export function placesOfName({ declared, references }: ElementUses): readonly Place[] {
   const others = references
     .map(({ ref }) => ref.place)
@@ -194,6 +201,17 @@ export function placesOfName({ declared, references }: ElementUses): readonly Pl
       (place) => place.declaration !== declared.place.declaration || place.span.start !== declared.place.span.start,
     );
   return [declared.place, ...others];
+}
+
+/** Returns a function that checks whether an element is the one with a declared name. */
+export function isDeclaredAs({ place }: DeclaredName): (element: Computer) => boolean {
+  return (element) => isSamePlace(blockLabelOf(element), place);
+}
+
+/** Returns every place that names an element, also in paths. Its declaration comes first. */
+export function placesOfElement(design: Design, declared: DeclaredName): readonly Place[] {
+  const inPaths = pathNamesOf(design).filter(({ elements }) => elements.some(isDeclaredAs(declared)));
+  return [...placesOfName(usesOf(design, declared)), ...inPaths.map(({ place }) => place)];
 }
 
 /** Yields every item of a syntax tree. Outer items come first. */

@@ -25,9 +25,8 @@ import { includedUriOf } from '../workspace/includes';
 import {
   locationOfPlace,
   nameAt,
-  usesOf,
   pathAt,
-  placesOfName,
+  placesOfElement,
   syntaxAt,
   type NamedSubject,
   type SyntaxPosition,
@@ -64,7 +63,7 @@ function blockAround({ declaration, span }: Place): Place {
   }
 }
 
-/** Returns the declaration of the name at a position. For a file path, that is the volume that contains the file. */
+/** Returns the declaration of the name at a position. For other parts of a path, that is the volume with the file. */
 export function definitionAt(subject: NamedSubject, position: Position): LocationLink[] {
   const target = targetOf(subject, syntaxAt(subject.document, position));
   if (!target) return [];
@@ -86,7 +85,7 @@ export function definitionAt(subject: NamedSubject, position: Position): Locatio
 export function referencesAt(subject: NamedSubject, position: Position, withDeclaration: boolean): Location[] {
   const name = nameAt(subject, syntaxAt(subject.document, position));
   if (!name) return [];
-  const [declaration, ...others] = placesOfName(usesOf(subject.design, name.declared));
+  const [declaration, ...others] = placesOfElement(subject.design, name.declared);
   const places = withDeclaration && declaration ? [declaration, ...others] : others;
   return places.flatMap((place) => locationOfPlace(subject.design, place) ?? []);
 }
@@ -98,7 +97,7 @@ export function referencesAt(subject: NamedSubject, position: Position, withDecl
 export function highlightsAt(subject: NamedSubject, position: Position): DocumentHighlight[] {
   const name = nameAt(subject, syntaxAt(subject.document, position));
   if (!name) return [];
-  return placesOfName(usesOf(subject.design, name.declared)).flatMap((place, index) => {
+  return placesOfElement(subject.design, name.declared).flatMap((place, index) => {
     const range = subject.document.rangeOf(place);
     const kind = index === 0 ? DocumentHighlightKind.Write : DocumentHighlightKind.Read;
     return range ? [{ range, kind }] : [];

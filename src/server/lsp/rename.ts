@@ -4,6 +4,14 @@ import type { Location, Range } from 'vscode-languageserver';
 import { writeTerm } from '../../checks/edits/dependency';
 import { renameMachineFolder } from '../../checks/edits/machine-folder';
 import { withLabel } from '../../checks/edits/new-blocks';
+import {
+  elementsOfPathNames,
+  pathNameError,
+  pathNamesFor,
+  renameInPaths,
+  replacedComputerName,
+  takenPathNameError,
+} from '../../checks/edits/path-names';
 import { withoutQuotes } from '../../checks/edits/properties/typed-values';
 import type { BlockAt } from '../../checks/edits/text';
 import { movePathsOfVolume } from '../../checks/edits/volume-path';
@@ -15,24 +23,28 @@ import {
   type DeclaredName,
   type Reference,
 } from '../../checks/queries/names';
-import { blockLabelOf } from '../../checks/queries/syntax';
+import { blockLabelOf, writtenValueOf } from '../../checks/queries/syntax';
 import { isSamePlace, type Edit, type Place } from '../../language/declaration';
 import { expectedStates, subjectKinds } from '../../language/schema/actions';
 import { blockSchema } from '../../language/schema/schema';
 import type { Position } from '../../language/span';
 import { writeString } from '../../language/tokens';
 import { windowsPath } from '../../model/bind/read-value';
+import type { Cluster } from '../../model/cluster';
+import { isSameComputer } from '../../model/computer-names';
 import type { Design } from '../../model/design';
 import type { VirtualMachine } from '../../model/elements';
 import { configurationName } from '../../model/implied/plan';
 import { labelOfKind } from '../../model/kinds';
 import { machinesOf } from '../../model/owners';
 import { unqualifiedName } from '../../model/share-names';
+import { computersNamed, type Computer } from '../../model/shares';
 import { unique } from '../../util/arrays';
 import { capitalised, withArticle } from '../../util/text';
 import { fileNameOf } from '../../util/file-key';
 import { placedEdits, type PlacedEdit } from './edits';
 import {
+  isDeclaredAs,
   locationOfPlace,
   nameAt,
   usesOf,
@@ -210,19 +222,60 @@ function elementsSharingName({ cluster }: Design, declared: DeclaredName): reado
   return pairs.find((pair) => pair.some(({ place }) => isSamePlace(place, declared.place))) ?? [declared];
 }
 
-/** Renames the element at a position. A role and its virtual machine keep a name that they share. No path changes. */
+/** Returns the edit for the `computer_name` of a network name, if that is the old name. */
+function renameComputerName(computer: Computer, oldName: string, newName: string): readonly Edit[] {
+  const written = computer.kind === 'network_name' ? computer.values.computer_name : undefined;
+  if (written === undefined || !isSameComputer(written, oldName)) return [];
+  const newText = writeString(replacedComputerName(written, oldName, newName));
+  return [{ place: writtenValueOf(computer, 'computer_name'), newText }];
+}
+
+/** Checks whether paths refer to an element if they have its name. */
+function isComputer(cluster: Cluster, declared: DeclaredName): boolean {
+  return computersNamed(cluster, declared.name).some(isDeclaredAs(declared));
+}
+
+/** Renames an element and its paths. Whatever else these paths refer to by that name is renamed, too. */
+function renameWithPaths(design: Design, declared: DeclaredName, name: string): DesignEdits {
+  const { cluster } = design;
+  const share = findShare(cluster, declared);
+  const oldName = share ? unqualifiedName(share) : declared.name;
+  const chosen = elementsSharingName(design, declared);
+  const isChosen = (element: Computer): boolean => chosen.some((other) => isDeclaredAs(other)(element));
+  const inChosenPaths = elementsOfPathNames(pathNamesFor(design, isChosen, oldName));
+  const pathNames = pathNamesFor(design, (element) => inChosenPaths.includes(element), oldName);
+  const computers = elementsOfPathNames(pathNames);
+  const namesakes = computers
+    .filter((computer) => isSameComputer(computer.name, oldName))
+    .flatMap((computer) => elementsSharingName(design, declaredNameOf(cluster, computer)));
+
+  const renamings = [...chosen, ...namesakes].map((element) =>
+    renameElement(design, element, share ? name : replacedComputerName(element.name, oldName, name)),
+  );
+  const refusal = renamings.find((renaming) => 'refused' in renaming);
+  if (refusal) return refusal;
+  const takesPaths = chosen.some((element) => isComputer(cluster, element));
+  const refused =
+    pathNameError(design, pathNames, name) ??
+    (takesPaths ? takenPathNameError(design, [...computers, ...computersNamed(cluster, oldName)], name) : undefined);
+  if (refused !== undefined) return { refused };
+  const edits = [
+    ...renamings.flatMap((renaming) => ('edits' in renaming ? renaming.edits : [])),
+    ...computers.flatMap((computer) => renameComputerName(computer, oldName, name)),
+    ...renameInPaths(pathNames, oldName, name),
+  ];
+  return { edits: unique(edits, ({ place }) => locationOfPlace(design, place)) };
+}
+
+/** Renames the element at a position. A role and its virtual machine keep a name that they share. No folder changes. */
 export function renameAt(subject: NamedSubject, position: Position, newName: string): Renaming {
   const { design } = subject;
   const found = nameAt(subject, syntaxAt(subject.document, position));
   if (!found) return { refused: 'Select the name of an element to rename it.' };
-  const elements = elementsSharingName(design, found.declared);
-  const renamings = elements.map((declared) => renameElement(design, declared, withoutQuotes(newName)));
-  const refused = renamings.find((renaming) => 'refused' in renaming);
-  if (refused) return refused;
-  const edits = renamings
-    .flatMap((renaming) => ('edits' in renaming ? renaming.edits : []))
-    .filter(({ place }) => locationOfPlace(design, place));
-  return joinRenamings([{ edits: placedEdits(edits, design.documents) ?? [] }]);
+  const renaming = renameWithPaths(design, found.declared, withoutQuotes(newName));
+  if ('refused' in renaming) return renaming;
+  const edits = renaming.edits.filter(({ place }) => locationOfPlace(design, place));
+  return { edits: placedEdits(edits, design.documents) ?? [] };
 }
 
 /** Renames in every design that contains the file. */
@@ -264,5 +317,5 @@ export function renameBlock(design: Design, at: BlockAt, name: string, { withFol
   if ('refused' in renaming) return renaming;
   const machine = machineOf(design, at);
   const folder = withFolder && machine ? renameMachineFolder(cluster, machine, withoutQuotes(name)) : undefined;
-  return { edits: [...renaming.edits, ...(placedEdits(folder?.edits ?? [], documents) ?? [])] };
+  return joinRenamings([renaming, { edits: placedEdits(folder?.edits ?? [], documents) ?? [] }]);
 }

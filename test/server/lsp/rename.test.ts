@@ -4,18 +4,12 @@ import { checkDesign } from '../../../src/checks/check';
 import { createDocument } from '../../../src/language/document';
 import { readDesign } from '../../../src/model/design';
 import { renameAt, renameRangeAt } from '../../../src/server/lsp/rename';
-import { base, subjectOf, textIn, uri, type MarkedSubject } from './subject';
+import { base, subjectOf, textAfter, textIn, uri, type MarkedSubject } from './subject';
 
 /** Returns the text after renaming, or the reason why renaming is not possible. */
 function renamed(subject: MarkedSubject, name: string): string {
   const result = renameAt(subject, subject.cursor, name);
-  if ('refused' in result) return result.refused;
-  const edits = [...result.edits];
-  edits.sort((a, b) => subject.document.offsetAt(b.range.start) - subject.document.offsetAt(a.range.start));
-  return edits.reduce((text, { range, newText }) => {
-    const { document } = subject;
-    return text.slice(0, document.offsetAt(range.start)) + newText + text.slice(document.offsetAt(range.end));
-  }, subject.text);
+  return 'refused' in result ? result.refused : textAfter(subject, result.edits);
 }
 
 describe('rename', () => {
@@ -97,7 +91,7 @@ describe('rename', () => {
       'node A { }\nnode B { }\ngroup G { owner = A }',
     ],
     [
-      'a role and its virtual machine of the same name, but no path',
+      'a role and its virtual machine of the same name, but no folder',
       'group V¦ { virtual_machine v { vhd "F:\\V\\V.vhd" } }\nscenario S { expect V online; expect group V online; at 0s fail resource "V Configuration" }',
       'W',
       'group W { virtual_machine W { vhd "F:\\V\\V.vhd" } }\nscenario S { expect W online; expect group W online; at 0s fail resource "W Configuration" }',

@@ -1,5 +1,6 @@
 /** Parses designs with markers for the cursor and ranges, for the tests of the language features. */
 
+import type { PlacedEdit } from '../../../src/checks/edits/placed-edits';
 import { createDocument } from '../../../src/language/document';
 import type { Position, Range } from '../../../src/language/span';
 import { readDesign } from '../../../src/model/design';
@@ -32,6 +33,18 @@ export function subjectOf(source: string): MarkedSubject {
 /** Returns the text in a range. */
 export function textIn({ document, text }: MarkedSubject, range: Range): string {
   return text.slice(document.offsetAt(range.start), document.offsetAt(range.end));
+}
+
+/** Returns the text with some edits. */
+export function textAfter({ document, text }: MarkedSubject, edits: readonly PlacedEdit[]): string {
+  return edits
+    .map(({ range, newText }) => ({
+      start: document.offsetAt(range.start),
+      end: document.offsetAt(range.end),
+      newText,
+    }))
+    .sort((left, right) => right.start - left.start)
+    .reduce((edited, { start, end, newText }) => edited.slice(0, start) + newText + edited.slice(end), text);
 }
 
 /** Two hosts, a disk array, and a group with a disk and a virtual machine. */

@@ -5,6 +5,7 @@ import { isBareName, writeName, writeString } from '../../../language/tokens';
 import type { Attribute, Value } from '../../../language/tree';
 import type { Design } from '../../../model/design';
 import { groupBy } from '../../../util/arrays';
+import { followComputerName } from '../path-names';
 import { expandShortForm } from '../short-form';
 import {
   addToList,
@@ -171,6 +172,12 @@ export function changeAttribute(
   attribute: FormAttribute,
   text: string,
 ): FormEdit {
+  const renamed = attribute.name === 'computer_name' ? selected : [];
+  const inPaths = renamed.map(({ label }) => followComputerName(design, label, withoutQuotes(text.trim())));
+  return joinedEdits([changeValue(design, selected, attribute, text), ...inPaths]);
+}
+
+function changeValue(design: Design, selected: readonly FormBlock[], attribute: FormAttribute, text: string): FormEdit {
   const [first] = selected;
   if (!first || text.trim() === '') {
     const removal = removeValue(design, selected, attribute);
