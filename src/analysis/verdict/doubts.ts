@@ -194,6 +194,12 @@ const doubtKinds = {
         places: [{ declaration, span: block.header }],
       })),
   },
+  other_subnet: {
+    blocks: false,
+    warnings: ['network/subnet-changes'],
+    inDesign: (_, warnings) =>
+      warnings.map((warning) => doubtOfFinding(warning, () => 'a failover can change the subnet of a guest')),
+  },
   may_differ: {
     blocks: false,
     warnings: [

@@ -15,6 +15,7 @@ import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, formatList, paragraph, withArticle } from '../../util/text';
 import { targetsView } from '../targets/table';
 import { formatSum, missedCases } from '../targets/text';
+import { resultsInService } from '../targets/verdict';
 import { markAssumed } from './assumed';
 import { reportSection, type ReportSection, type ReportTable } from './document';
 import { formatMembers } from './members';
@@ -70,18 +71,10 @@ function formatKinds(kinds: readonly FaultKind[]): string {
   );
 }
 
-/** Leaves out what is off by design (an endless RTO) and meets its targets, unless nothing else has a tier. */
-function listedResults({ results }: TargetsVerdict): readonly TargetResult[] {
-  const listed = new Set(
-    results.filter(({ status, targets }) => status !== 'met' || targets.rto_ms < Infinity).map(({ holder }) => holder),
-  );
-  return listed.size > 0 ? results.filter(({ holder }) => listed.has(holder)) : results;
-}
-
 /** Groups the applications and services by the first of `keys` that gives at most `maxRows` rows, or else by the last. */
 function groupResults(found: TargetsVerdict, keys: readonly ((own: Results) => unknown)[]) {
   const byHolder = [
-    ...groupBy<Result, unknown>([...listedResults(found), ...found.notJudged], ({ holder }) => holder).values(),
+    ...groupBy<Result, unknown>([...resultsInService(found), ...found.notJudged], ({ holder }) => holder).values(),
   ];
   const groupings = keys.map((keyOf) => [
     ...groupBy(byHolder, (own) =>

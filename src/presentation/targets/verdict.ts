@@ -34,6 +34,14 @@ function holdersOf(results: readonly TargetResult[]): readonly TierHolder[] {
   return distinct(results.map(({ holder }) => holder));
 }
 
+/** Leaves out what is off by design (an endless RTO) and meets its targets, unless nothing else has a tier. */
+export function resultsInService({ results }: TargetsVerdict): readonly TargetResult[] {
+  const listed = new Set(
+    results.filter(({ status, targets }) => status !== 'met' || targets.rto_ms < Infinity).map(({ holder }) => holder),
+  );
+  return listed.size > 0 ? results.filter(({ holder }) => listed.has(holder)) : results;
+}
+
 function decidingFaults(results: readonly TargetResult[]): readonly (Fault | undefined)[] {
   return distinct(results.map((result) => result[decidingFigure(result)].fault));
 }
@@ -149,7 +157,8 @@ export function describeRequirements(
 
 function describeTargets(cluster: Cluster, simulated: TargetsVerdict): DesignWords {
   const found = targetsWithDoubts(cluster, simulated);
-  const { results, status } = found;
+  const { status } = found;
+  const results = resultsInService(found);
   const worst = results.filter((result) => result.status === status);
   const holders = holdersOf(worst);
   const missed = isMissed(status);

@@ -120,6 +120,14 @@ group Odd { virtual_machine Odd { memory = 1GB  virtual_switches = ["Nowhere"] }
     names: 'Intranet',
     blocks: false,
   },
+  other_subnet: {
+    spoil: (design) =>
+      design
+        .replace('network Private', 'network Annex { subnet = "10.3.0.0/24"  virtual_switches = ["LAN"] }\n$&')
+        .replace(/^node N\d$/gm, (node) => `${node} { networks = [${node.endsWith('1') ? 'Annex' : 'LAN'}, Private] }`),
+    names: 'V1',
+    blocks: false,
+  },
   may_differ: {
     spoil: adding('group Odd { virtual_machine Odd { memory = 131.072MB } }'),
     names: 'Odd',

@@ -80,6 +80,12 @@ describe('hacluster targets', () => {
     });
   });
 
+  it('does not count a role that is off by design as meeting its targets', async () => {
+    const off =
+      'group Old { tier = Gold  virtual_machine Old { memory = 1GB  state = off  vhd "C:/ClusterStorage/V/old.vhdx" { size = 1GB } } }';
+    expect((await run(['targets', '-'], tieredDesign() + off)).stdout).toMatch(/^Shop meets its targets\./);
+  });
+
   it('does not start a replica without its assigned devices', async () => {
     const text = readFileSync('examples/small-business.hacluster', 'utf8')
       .replace('memory = 32GB', '$&  assigned_devices = ["GPU"]')
