@@ -292,6 +292,8 @@ export interface NewContent {
   readonly file: string;
   readonly like?: string;
   readonly bytes: Uint8Array;
+  /** Whether the content is a change of the file's own text, as with `--write`. No copy is kept then. */
+  readonly isEdit?: true;
 }
 
 /** The result of a command: what it prints, the files to write, and its exit status. */

@@ -267,7 +267,7 @@ describe.skipIf(process.platform !== 'linux')('what the system protects', () => 
     ]);
     chmodSync(own, 0o755);
     const [, copy = ''] = /Its old content is in (.+)\.\n/.exec(stderr) ?? [];
-    expect([code, path.basename(copy)]).toEqual([0, 'a.hacluster']);
+    expect([code, path.basename(copy)]).toEqual([0, 'a.hacluster.bak']);
     expect(readFileSync(copy, 'utf8')).toBe(wordy);
     removeTree(path.dirname(copy));
     expect(contentsOf(own)['a.hacluster']).toContain('virtual_machine "WEB"');

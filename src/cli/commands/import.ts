@@ -3,7 +3,6 @@ import { hasCurrentState, readCollected } from '../../interchange/compare/collec
 import {
   describeTotals,
   importFiles,
-  type ImportedBlocks,
   type ImportedDesign,
   type InputFile,
   type Remark,
@@ -14,10 +13,9 @@ import { details, heading, listItems, unwrapped, type Printout } from '../../pre
 import { quotePath } from '../../presentation/shell-arguments';
 import { verdictLines } from '../../presentation/stated-verdict';
 import { formatCount } from '../../util/text';
-import { asPrintout, printedOutcome, formatJson, type CommandOutcome, type ImportCall, type OnProgress } from '../call';
+import { printedOutcome, formatJson, type CommandOutcome, type ImportCall, type OnProgress } from '../call';
 import { isJsonFile } from '../io/folders';
 import { designFilesIn, readAndImport, readInputs, refuseInputAsOutput, standardInput } from '../io/read';
-import { keepReplaced } from '../io/write';
 import { runWithProgress } from './common';
 
 const headings: readonly (readonly [Remark['kind'], string])[] = [
@@ -82,16 +80,14 @@ export function importCommand(call: ImportCall, stdin: Uint8Array, onProgress: O
     call.files.filter((name) => name !== standardInput).flatMap((name) => designFilesIn(name)),
   );
   const columns = { tier: call.tierColumn, application: call.applicationColumn, preselects: true };
-  const importWith = (hosts: ImportCall['hosts']): ImportedDesign & ImportedBlocks =>
-    readAndImport(importFiles, files, {
-      cluster: call.cluster,
-      hosts,
-      exclude: call.exclude ?? [],
-      columns,
-      diskCommas: call.diskCommas,
-      planned: { storage: call.storage },
-    });
-  const imported = importWith(call.hosts);
+  const imported = readAndImport(importFiles, files, {
+    cluster: call.cluster,
+    hosts: call.hosts,
+    exclude: call.exclude ?? [],
+    columns,
+    diskCommas: call.diskCommas,
+    planned: { storage: call.storage },
+  });
   const { text, totals } = imported;
   const isText = call.format === 'text';
   const report = imported.report.map((remark) => ({ kind: remark.kind, subject: remark.subject, text: remark.text }));
@@ -100,10 +96,9 @@ export function importCommand(call: ImportCall, stdin: Uint8Array, onProgress: O
   const stderr = isText ? [...verdict, ...totalsText(imported), ...reportText(imported)] : [];
   if (call.output === undefined)
     return { ...printedOutcome(stdout, true), stderr, ...(isText && { isFileText: true }) };
-  const { copies = [], note = '' } = keepReplaced(call.output, text, () => importWith(undefined).text) ?? {};
   return {
     ...printedOutcome(isText ? '' : stdout, true),
-    stderr: [...stderr, ...asPrintout(note), ...(isText ? nextStep(call.output, imported, call.hosts) : [])],
-    writes: [...copies, { file: call.output, bytes: new TextEncoder().encode(text) }],
+    stderr: [...stderr, ...(isText ? nextStep(call.output, imported, call.hosts) : [])],
+    writes: [{ file: call.output, bytes: new TextEncoder().encode(text) }],
   };
 }

@@ -182,7 +182,7 @@ interface ChangedSource {
 
 /** Encodes changed designs, each in the encoding of its file. Throws `UsageError` if characters would be lost. */
 export function encodeSources(changed: readonly ChangedSource[]): readonly NewContent[] {
-  return changed.map(({ source, text }) => ({ file: source.name, bytes: encoded(source, text) }));
+  return changed.map(({ source, text }) => ({ file: source.name, bytes: encoded(source, text), isEdit: true }));
 }
 
 /** Refuses to write a text of which some bytes could not be read. */

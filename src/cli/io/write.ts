@@ -2,11 +2,9 @@
 
 import { createHash, randomUUID } from 'node:crypto';
 import {
-  accessSync,
   chmodSync,
   chownSync,
   closeSync,
-  constants,
   existsSync,
   fsyncSync,
   ftruncateSync,
@@ -29,6 +27,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { systemErrorCode, describeSystemError } from '../../io/text-files';
 import { usageErrorOutcome, UsageError, type CommandOutput, type NewContent } from '../call';
+import { copyFor, describeCopy } from './copies';
 import { hasChanged } from './originals';
 
 /** New content that is on the disk but has not replaced the old yet. The steps that are likely to fail are done. */
@@ -47,11 +46,18 @@ interface Prepared {
 export function writeFiles(outcome: CommandOutput, warn: (text: string) => void): CommandOutput {
   const { writes = [], originals = [] } = outcome;
   const prepared: Prepared[] = [];
+  const notes: string[] = [];
   let current = '';
   try {
     for (const content of writes) {
       current = content.file;
       prepared.push(prepare(content, warn));
+      const copy = openDescriptor(content.file) === undefined ? copyFor(content) : undefined;
+      if (!copy) continue;
+      current = copy.file;
+      // A copy is finished before the file that it keeps is replaced.
+      if (!copy.exists) prepared.unshift(prepare(copy, warn));
+      notes.push(describeCopy(copy));
     }
     for (const [file, bytes] of originals) {
       current = file;
@@ -69,7 +75,7 @@ export function writeFiles(outcome: CommandOutput, warn: (text: string) => void)
     if (error instanceof UsageError) return usageErrorOutcome(error.message);
     return usageErrorOutcome(`cannot write ${current}: ${describeSystemError(error)}.`);
   }
-  return outcome;
+  return { ...outcome, stderr: outcome.stderr + notes.join('') };
 }
 
 function prepare({ file, bytes, like = file }: NewContent, warn: (text: string) => void): Prepared {
@@ -293,60 +299,4 @@ function writeAll(handle: number, bytes: Uint8Array, position: number): void {
 /** Whether an error means missing permission, so that another method of writing may work. */
 function isRefusal(error: unknown): boolean {
   return ['EACCES', 'EPERM', 'EROFS', 'EBUSY'].includes(systemErrorCode(error) ?? '');
-}
-
-/** The design that an import replaces. */
-interface ReplacedFile {
-  /** A copy of it, if it would be lost. */
-  readonly copies: readonly NewContent[];
-  readonly note: string;
-}
-
-/** Checks whether a design is still as an import of the same files without new hosts wrote it. */
-function isUnchangedImport(old: string, text: string, importAgain: () => string): boolean {
-  const heading = text.slice(0, text.indexOf('\n') + 1);
-  if (!old.startsWith(heading)) return false;
-  try {
-    return importAgain() === old;
-  } catch (error) {
-    if (error instanceof UsageError) return false;
-    throw error;
-  }
-}
-
-/**
- * Returns an unused name for a copy: beside the file, or in the temporary folder if its own folder does not allow new
- * files.
- */
-function freeName(file: string): string {
-  try {
-    accessSync(path.dirname(file), constants.W_OK);
-  } catch {
-    return path.join(mkdtempSync(path.join(tmpdir(), 'hacluster-')), path.basename(file));
-  }
-  let name = `${file}.bak`;
-  for (let number = 2; existsSync(name); number += 1) name = `${file}.bak${number}`;
-  return name;
-}
-
-function readOld(file: string): Buffer {
-  try {
-    return readFileSync(file);
-  } catch (error) {
-    throw new UsageError(`cannot replace ${file}, because it cannot be read: ${describeSystemError(error)}.`);
-  }
-}
-
-/**
- * Keeps a copy of the design that `text` replaces, unless importing the same files would restore it. `importAgain`:
- * imports them without new hosts.
- */
-export function keepReplaced(file: string, text: string, importAgain: () => string): ReplacedFile | undefined {
-  if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return undefined;
-  const bytes = readOld(file);
-  const old = bytes.toString();
-  if (old === text || old.trim() === '') return undefined;
-  if (isUnchangedImport(old, text, importAgain)) return { copies: [], note: `Replaced the import in ${file}.\n` };
-  const copy = freeName(file);
-  return { copies: [{ file: copy, bytes, like: file }], note: `Replaced ${file}. Its old content is in ${copy}.\n` };
 }

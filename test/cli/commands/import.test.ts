@@ -27,24 +27,6 @@ describe('hacluster import', () => {
     expect(printed.stdout).toBe(readFileSync(output, 'utf8'));
   });
 
-  it('keeps a copy of a design that it replaces, unless it was imported from the same files', async () => {
-    const output = path.join(folder, 'kept.hacluster');
-    const own = 'cluster "Mine" { }\n';
-    put(folder, 'kept.hacluster', own);
-    const replace = async (...args: readonly string[]): Promise<string> =>
-      (await run(['import', input, '-o', output, ...args])).stderr;
-    expect(await replace()).toContain(`\nReplaced ${output}. Its old content is in ${output}.bak.\n`);
-    expect(readFileSync(`${output}.bak`, 'utf8')).toBe(own);
-    expect(await replace()).not.toContain('Replaced');
-    expect(await replace('--hosts', '3', '--host-memory', '64GB')).toContain(`\nReplaced the import in ${output}.\n`);
-    // The new hosts may have been edited.
-    expect(await replace('--hosts', '4', '--host-memory', '64GB')).toContain(`Its old content is in ${output}.bak2.`);
-    const edited = `${readFileSync(output, 'utf8')}site "Berlin" { }\n`;
-    put(folder, 'kept.hacluster', edited);
-    expect(await replace()).toContain(`Its old content is in ${output}.bak3.`);
-    expect([`${output}.bak`, `${output}.bak3`].map((file) => readFileSync(file, 'utf8'))).toEqual([own, edited]);
-  });
-
   it('reads folders and standard input', async () => {
     const body = ({ stdout }: { stdout: string }): string => stdout.replace(/^#.*\n/, '');
     const expected = body(await run(['import', input]));
@@ -64,7 +46,7 @@ describe('hacluster import', () => {
   it('suggests commands that calculate how many of the chosen hosts are needed', async () => {
     const output = path.join(folder, 'next one.hacluster');
     const next = async (...hosts: readonly string[]): Promise<string | undefined> =>
-      /\nNext:\n[^]*\n {2}hacluster (capacity .*)\n$/.exec(
+      /\nNext:\n[^]*\n {2}hacluster (capacity .*)\n/.exec(
         (await run(['import', input, '-o', output, ...hosts])).stderr,
       )?.[1];
     expect(await next()).toBe(`capacity "${output}"`);

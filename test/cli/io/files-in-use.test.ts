@@ -38,7 +38,7 @@ it.each([
   vi.stubEnv('TMPDIR', folder);
 
   let warnings = '';
-  const writes = [{ file, bytes: Buffer.from('new') }];
+  const writes = [{ file, bytes: Buffer.from('new'), isEdit: true as const }];
   const { status, stderr } = writeFiles({ status: 0, stdout: '', stderr: '', writes }, (text) => (warnings += text));
   vi.unstubAllEnvs();
 
