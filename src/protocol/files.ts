@@ -1,15 +1,21 @@
 /** The requests with which the server reads files through the extension, and edits as the extension receives them. */
 
-import { RequestType } from 'vscode-jsonrpc';
+import { NotificationType, RequestType } from 'vscode-jsonrpc';
 
 /**
- * `hacluster/readFile` (server to extension): the text of a file that no editor has open, or the reason why it cannot
- * be read.
+ * `hacluster/readFile` (server to extension): the text of a file that is not an open design, with its unsaved changes,
+ * or the reason why it cannot be read.
  */
 export interface ReadFileParams {
   readonly uri: string;
 }
 export type ReadFileResult = { readonly text: string } | { readonly missing: string };
+
+/** A file that is not a design has changed in the editor, or has been saved or closed. */
+export interface UnsavedFileParams {
+  readonly uri: string;
+  readonly isUnsaved: boolean;
+}
 
 /** `hacluster/findFiles` (server to extension): the URIs of the designs in folders of the workspace. */
 export interface FindFilesParams {
@@ -43,3 +49,6 @@ export const readFileRequest = new RequestType<ReadFileParams, ReadFileResult, v
 
 /** The server asks the extension for the designs in the workspace. */
 export const findFilesRequest = new RequestType<FindFilesParams, FindFilesResult, void>('hacluster/findFiles');
+
+/** The extension tells the server which files to request from it, because their text differs from that on disk. */
+export const unsavedFileNotification = new NotificationType<UnsavedFileParams>('hacluster/unsavedFile');

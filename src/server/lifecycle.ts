@@ -9,8 +9,9 @@ import {
   type Connection,
   type ConnectionOptions,
 } from 'vscode-languageserver';
-import { designPattern } from '../protocol/files';
+import { designPattern, unsavedFileNotification } from '../protocol/files';
 import { stackTraceOf } from './errors';
+import type { CurrentFiles } from './workspace/files';
 import { includedUriOf } from './workspace/includes';
 import type { Workspace } from './workspace/workspace';
 
@@ -83,15 +84,24 @@ export function foldersOf({ workspaceFolders, rootUri, rootPath }: ClientFolders
 }
 
 /**
- * Tracks changes to files outside the editor, with file watchers of the client and whenever a file is saved. Call the
- * returned function when the client is ready.
+ * Tracks changes to files that are not open as designs: with file watchers and reports of the client, and whenever a
+ * file is saved. Call the returned function when the client is ready.
  */
-export function watchFiles(connection: Connection, workspace: Workspace, client: () => ClientCapabilities): () => void {
+export function watchFiles(
+  connection: Connection,
+  workspace: Workspace,
+  files: CurrentFiles,
+  client: () => ClientCapabilities,
+): () => void {
   const report = (error: unknown): void => {
     connection.console.error(`Watching files: ${stackTraceOf(error)}`);
   };
   connection.onDidChangeWatchedFiles(({ changes }) => {
     workspace.changedOnDisk(changes.map(({ uri }) => uri)).catch(report);
+  });
+  connection.onNotification(unsavedFileNotification, (file) => {
+    files.mark(file);
+    if (workspace.isIncluded(file.uri)) workspace.changedOnDisk([file.uri]).catch(report);
   });
   workspace.documents.onDidSave(({ document: { uri } }) => {
     workspace.refreshParts(uri).catch(report);

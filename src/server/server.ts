@@ -45,7 +45,7 @@ import { editingCapabilities, featureCapabilities, registerEditing, registerLang
 import { servePlans } from './features/planning';
 import { serveRemedies } from './features/remedies';
 import { Requests, type ServerContext } from './requests';
-import { clientFiles, type FileReader } from './workspace/files';
+import { clientFiles, CurrentFiles, type FileReader } from './workspace/files';
 import { withAllFindings } from './workspace/findings';
 import { clientSettings } from './workspace/settings';
 import { createWorkspace } from './workspace/workspace';
@@ -99,7 +99,7 @@ export function serve(connection: Connection, platform: ServerPlatform): void {
   let options: ServerOptions = {};
   const settings = clientSettings(connection, () => client);
   const ofClient = clientFiles(connection, () => options.knowsMethods === true);
-  const reader = files?.(ofClient) ?? ofClient;
+  const reader = new CurrentFiles(files?.(ofClient) ?? ofClient, ofClient);
   const findingsRunner = createRunner();
   const workspace = withAllFindings(createWorkspace(reader), settings, findingsRunner, log);
   const disposers = [() => workspace.dispose()];
@@ -163,7 +163,7 @@ export function serve(connection: Connection, platform: ServerPlatform): void {
     refreshAffectedFiles(context, client);
     return resultFor(client);
   });
-  const watch = watchFiles(connection, workspace, () => client);
+  const watch = watchFiles(connection, workspace, reader, () => client);
   connection.onInitialized(() => {
     watch();
     settings.begin();

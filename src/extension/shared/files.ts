@@ -14,6 +14,7 @@ import {
 import { describeTooLarge, sizeLimitOf } from '../../util/limits';
 import type { Disposable } from './async';
 import { errorMessageOf } from './errors';
+import { reportUnsavedFiles, unsavedText } from './unsaved';
 
 /** Messages for common errors of file systems. */
 const reasons: Readonly<Record<string, string>> = {
@@ -32,13 +33,15 @@ export function designNameOfUri(uri: vscode.Uri): string {
   return fileNameOfUri(uri).replace(/\.hacluster$/i, '');
 }
 
-/** Reads a file with the encoding from the user's settings, like an editor. */
+/** Reads a file like an editor: with its unsaved changes, and the encoding from the user's settings. */
 async function readFile({ uri }: ReadFileParams): Promise<ReadFileResult> {
   const file = vscode.Uri.parse(uri);
   try {
-    const { size } = await vscode.workspace.fs.stat(file);
+    const unsaved = unsavedText(file);
+    const size = unsaved?.length ?? (await vscode.workspace.fs.stat(file)).size;
     const limit = sizeLimitOf(uri);
     if (size > limit.bytes) return { missing: describeTooLarge(limit) };
+    if (unsaved !== undefined) return { text: unsaved };
     return { text: await vscode.workspace.decode(await vscode.workspace.fs.readFile(file), { uri: file }) };
   } catch (error) {
     const code = error instanceof vscode.FileSystemError ? error.code : '';
@@ -62,5 +65,9 @@ async function findFiles({ folders, maxFiles: most }: FindFilesParams): Promise<
  * file system.
  */
 export function answerFileRequests(client: BaseLanguageClient): readonly Disposable[] {
-  return [client.onRequest(readFileRequest, readFile), client.onRequest(findFilesRequest, findFiles)];
+  return [
+    client.onRequest(readFileRequest, readFile),
+    client.onRequest(findFilesRequest, findFiles),
+    reportUnsavedFiles(client),
+  ];
 }

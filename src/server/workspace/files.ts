@@ -1,7 +1,8 @@
-/** Reads files that are not open in the editor. */
+/** Reads files that are not open as designs in the editor. */
 
 import type { Connection } from 'vscode-languageserver';
-import { findFilesRequest, readFileRequest, type FindFilesParams } from '../../protocol/files';
+import { findFilesRequest, readFileRequest, type FindFilesParams, type UnsavedFileParams } from '../../protocol/files';
+import { fileKeyOf } from '../../util/file-key';
 import { stackTraceOf } from '../errors';
 
 /** `isLegacy`: the file is not Unicode and was read as Windows-1252. */
@@ -13,7 +14,7 @@ export interface LoadedText {
 /** The text of a file, or the reason why it cannot be read, for the user. */
 export type FileText = LoadedText | { readonly missing: string };
 
-/** Reads files that are not open in the editor. Files are identified by URI. */
+/** Reads files that are not open as designs in the editor. Files are identified by URI. */
 export interface FileReader {
   read(uri: string): Promise<FileText>;
   /** Returns the designs (`*.hacluster`) in folders, up to a maximum. */
@@ -60,4 +61,29 @@ export function clientFiles(connection: Connection, isOffered: () => boolean): F
       }
     },
   };
+}
+
+/** Reads the text that a file has now: from the editor while it has unsaved changes there, otherwise the saved one. */
+export class CurrentFiles implements FileReader {
+  readonly #saved: FileReader;
+  readonly #ofClient: FileReader;
+  readonly #unsavedKeys = new Set<string>();
+
+  constructor(saved: FileReader, ofClient: FileReader) {
+    this.#saved = saved;
+    this.#ofClient = ofClient;
+  }
+
+  mark({ uri, isUnsaved }: UnsavedFileParams): void {
+    if (isUnsaved) this.#unsavedKeys.add(fileKeyOf(uri));
+    else this.#unsavedKeys.delete(fileKeyOf(uri));
+  }
+
+  read(uri: string): Promise<FileText> {
+    return (this.#unsavedKeys.has(fileKeyOf(uri)) ? this.#ofClient : this.#saved).read(uri);
+  }
+
+  find(folders: readonly string[]): Promise<readonly string[]> {
+    return this.#saved.find(folders);
+  }
 }

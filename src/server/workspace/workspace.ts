@@ -79,6 +79,8 @@ export interface Workspace {
   folders(): readonly string[];
   /** Sets the folders that are searched for designs which include an open file. */
   setFolders(folders: readonly string[]): void;
+  /** Whether a file that is not open as a design has been read for an `include`. */
+  isIncluded(uri: string): boolean;
   /** Call this when files were created, changed or deleted on disk. */
   changedOnDisk(uris: readonly string[]): Promise<void>;
   /** Reads the included files of a design again if no editor has them open, and looks again for missing ones. */
@@ -242,6 +244,7 @@ export function createWorkspace(files: FileReader): Workspace {
       folders = next;
       search.beginAnew();
     },
+    isIncluded: (uri) => parts.has(uri),
     changedOnDisk,
     refreshParts: async (uri) => {
       const open = openAt(uri);

@@ -5,7 +5,12 @@ import {
   type ClientCapabilities,
   type Diagnostic,
 } from 'vscode-languageserver/node';
-import { findFilesRequest, readFileRequest, type FindFilesResult } from '../../../src/protocol/files';
+import {
+  findFilesRequest,
+  readFileRequest,
+  unsavedFileNotification,
+  type FindFilesResult,
+} from '../../../src/protocol/files';
 import { startClient, vscodeCapabilities, type TestClient } from '../client';
 import { diskOf } from '../disk';
 import { disks, folder, head, other, storage, whole } from '../several-files';
@@ -254,6 +259,31 @@ describe('an included file', () => {
     client.change(other, 3, [{ text: 'cluster "D" { }\n' }]);
     client.change(disks, 2, [{ text: 'disk LUN1 { storage = SAN }\n' }]);
     expect(await errorsIn(disks)).toEqual([]);
+  });
+});
+
+describe('an included file that is not open as a design', () => {
+  const list = `${folder}/disks.txt`;
+  const report = (isUnsaved: boolean) =>
+    client.connection.sendNotification(unsavedFileNotification, { uri: list, isUnsaved });
+
+  it.each(['before', 'after'])('has its unsaved text if it is edited %s the design is opened', async (when) => {
+    client = await startClient(vscodeCapabilities, {
+      files: diskOf({ [list]: 'storage SAN { }\n' }),
+      initializationOptions: { knowsMethods: true },
+      prepare: (connection) => {
+        connection.onRequest(readFileRequest, () => ({ text: `storage SAN { }\n${texts.disks}` }));
+      },
+    });
+    if (when === 'before') await report(true);
+    client.open(whole, `${head}include "disks.txt"\n${group}`);
+    if (when === 'after') {
+      expect(await errorsIn(whole)).not.toEqual([]);
+      await report(true);
+    }
+    expect(await errorsIn(whole)).toEqual([]);
+    await report(false);
+    expect(await errorsIn(whole)).not.toEqual([]);
   });
 });
 

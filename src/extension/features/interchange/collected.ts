@@ -10,10 +10,10 @@ import {
   type FromCollectedPage,
   type InterchangeState,
 } from '../../../protocol/interchange';
-import { sameUri } from '../../shared/designs';
+import { present } from '../../../util/arrays';
 import { columnOfPages, type PageParser } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
-import { InterchangePanel, fileNamesOf, readChosenFiles, type PagePlace } from './page';
+import { InterchangePanel, fileNamesOf, isEditOf, readChosenFiles, type PagePlace } from './page';
 
 const parseFromCollected: PageParser<FromCollectedPage> = ({ type, service, column }) => {
   if (type === 'card')
@@ -35,7 +35,7 @@ async function chooseFile(kind: keyof typeof dialogs): Promise<string | undefine
 export async function showCollected(services: Services, place: PagePlace, start: InterchangeState): Promise<void> {
   const page = new InterchangePanel(services, 'collected', place);
   let state = start;
-  /** What the grid was made of. It is dropped when the design changes, because a card would then not match its cell. */
+  /** What the grid was made of. It is dropped when a file changes, because a card would then not match its cell. */
   let verified: CollectedParams | undefined;
   const verify = (changes: Partial<InterchangeState> = {}): Promise<void> => {
     state = { ...state, ...changes };
@@ -75,10 +75,10 @@ export async function showCollected(services: Services, place: PagePlace, start:
     },
   });
   page.add(
-    vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-      if (contentChanges.length === 0 || !state.design || !sameUri(document.uri, state.design)) return;
+    vscode.workspace.onDidChangeTextDocument((event) => {
+      if (!isEditOf(event, [...state.files, ...present(state.design ?? undefined)])) return;
       verified = undefined;
-      page.post({ type: 'outdated' });
+      page.markOutdated();
     }),
   );
   await verify();

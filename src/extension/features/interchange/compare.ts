@@ -11,14 +11,22 @@ import {
 } from '../../../protocol/interchange';
 import { isPosition, isStringList } from '../../../protocol/parse';
 import { commands } from '../../shared/commands';
-import { isDesign, isTextVisible, revealLine, sameUri, toEditorRange } from '../../shared/designs';
+import { isTextVisible, revealLine, toEditorRange } from '../../shared/designs';
 import { withBaseline } from '../../shared/effects-bar';
 import { UserError } from '../../shared/errors';
 import { parsePlace, placeHandler, columnOfPages, type PageParser } from '../../shared/page-panel';
 import { saveBeside } from '../../shared/save';
 import type { Services } from '../../shared/services';
 import { parseStepThrough, showEffects, stepThroughEffect } from './effects';
-import { InterchangePanel, chooseFiles, fileNamesOf, readChosenFiles, type PagePlace } from './page';
+import {
+  InterchangePanel,
+  chooseFiles,
+  fileNamesOf,
+  isEditOf,
+  isEditOfDesign,
+  readChosenFiles,
+  type PagePlace,
+} from './page';
 import { showUpdate } from './update';
 
 const title = 'Compare with a Cluster or Design';
@@ -141,11 +149,12 @@ export async function showComparison(
     },
   });
   page.add(
-    vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-      if (contentChanges.length === 0 || !isDesign(document)) return;
+    vscode.workspace.onDidChangeTextDocument((event) => {
+      const isCompared = isEditOf(event, [uri.toString(), ...state.files]);
+      if (!isCompared && !isEditOfDesign(event)) return;
       textChanges += 1;
       edits = [];
-      if ([uri, ...state.files].some((one) => sameUri(document.uri, one))) page.post({ type: 'outdated' });
+      if (isCompared) page.markOutdated();
     }),
   );
   await compare();

@@ -13,7 +13,16 @@ import { isDiskCommas } from '../../../util/disk-commas';
 import { createDesign, pickFolder } from '../../shared/open-design';
 import type { PageParser } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
-import { InterchangePanel, parseInputMessage, chooseFiles, fileNamesOf, readChosenFiles, type PagePlace } from './page';
+import {
+  InterchangePanel,
+  parseInputMessage,
+  chooseFiles,
+  fileNamesOf,
+  isEditOf,
+  readChosenFiles,
+  typingPause_ms,
+  type PagePlace,
+} from './page';
 
 const importTitle = 'Import Cluster';
 
@@ -63,6 +72,16 @@ export async function showImport(services: Services, place: PagePlace, start: In
       },
     },
   });
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  page.add({ dispose: () => clearTimeout(timer) });
+  page.add(
+    vscode.workspace.onDidChangeTextDocument((event) => {
+      if (!isEditOf(event, state.files)) return;
+      shown = undefined;
+      clearTimeout(timer);
+      timer = setTimeout(() => void review({ files: state.files }), typingPause_ms);
+    }),
+  );
   await review({});
 }
 

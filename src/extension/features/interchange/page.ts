@@ -14,11 +14,13 @@ import {
 import { isRecord } from '../../../protocol/parse';
 import { isDiskCommas } from '../../../util/disk-commas';
 import { importLimits } from '../../../util/limits';
+import { isDesign, sameUri } from '../../shared/designs';
 import { errorMessageOf, UserError } from '../../shared/errors';
 import { fileNameOfUri } from '../../shared/files';
 import { PagePanel, type PageParser } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
 import { parseSizingValues } from '../../shared/sizing-values';
+import { unsavedText } from '../../shared/unsaved';
 
 /** A panel that VS Code has restored, or the column for a new one. */
 export type PagePlace = vscode.WebviewPanel | vscode.ViewColumn;
@@ -33,6 +35,7 @@ export class InterchangePanel extends PagePanel<ToInterchangePage> {
   readonly id: string;
   readonly #log: vscode.LogOutputChannel;
   #last: ToInterchangePage = { type: 'working' };
+  #isOutdated = false;
   #newest = 0;
 
   constructor(services: Services, kind: keyof typeof titles, place: PagePlace) {
@@ -41,12 +44,19 @@ export class InterchangePanel extends PagePanel<ToInterchangePage> {
     super(services, { bundle: 'interchange', title: titles[kind], panel, data: { page: kind } });
     this.id = `${kind} ${(pageCount += 1)}`;
     this.#log = services.log;
-    this.replay(() => [this.#last]);
+    this.replay(() => (this.#isOutdated ? [this.#last, { type: 'outdated' }] : [this.#last]));
+  }
+
+  /** Says on the page that one of its files has changed, also if the page is hidden now. */
+  markOutdated(): void {
+    this.#isOutdated = true;
+    this.post({ type: 'outdated' });
   }
 
   /** Shows the result of `work`, or its error, unless newer work has begun. `state` restores the page after a restart. */
   async show(state: InterchangeState, work: () => Promise<ToInterchangePage>): Promise<void> {
     const own = (this.#newest += 1);
+    this.#isOutdated = false;
     this.keep(state);
     this.post({ type: 'working' });
     const message = await work().catch((error: unknown): ToInterchangePage => {
@@ -131,21 +141,39 @@ function base64Of(bytes: Uint8Array): string {
   return btoa(parts.join(''));
 }
 
-/** Reads chosen files. */
+/** Reads chosen files, with their unsaved changes. */
 export async function readChosenFiles(addresses: readonly string[]): Promise<readonly ChosenFile[]> {
   const files: ChosenFile[] = [];
   let total = 0;
   for (const address of addresses) {
     const uri = vscode.Uri.parse(address);
-    const { size } = await vscode.workspace.fs.stat(uri);
+    const text = unsavedText(uri);
+    const unsaved = text === undefined ? undefined : new TextEncoder().encode(text);
+    const size = unsaved?.length ?? (await vscode.workspace.fs.stat(uri)).size;
     total += size;
     if (size > importLimits.fileBytes || total > importLimits.totalBytes)
       throw new UserError(
         `${fileNameOfUri(uri)} is too large: a file can have ${importLimits.fileBytes / megabyte} MB, all together ${importLimits.totalBytes / megabyte} MB. Export fewer virtual machines at a time.`,
       );
-    files.push({ name: fileNameOfUri(uri), data: base64Of(await vscode.workspace.fs.readFile(uri)) });
+    files.push({ name: fileNameOfUri(uri), data: base64Of(unsaved ?? (await vscode.workspace.fs.readFile(uri))) });
   }
   return files;
+}
+
+/** Time without a keystroke after which a page reads its files again, in ms. */
+export const typingPause_ms = 400;
+
+/** Checks whether an event has changed the text of one of the files. */
+export function isEditOf(
+  { document, contentChanges }: vscode.TextDocumentChangeEvent,
+  files: readonly string[],
+): boolean {
+  return contentChanges.length > 0 && files.some((file) => sameUri(document.uri, file));
+}
+
+/** Checks whether an event has changed the text of any design. */
+export function isEditOfDesign({ document, contentChanges }: vscode.TextDocumentChangeEvent): boolean {
+  return contentChanges.length > 0 && isDesign(document);
 }
 
 /** Asks for files of a cluster or an inventory; undefined if the user cancels. The Explorer, a test or an extension can give them. */

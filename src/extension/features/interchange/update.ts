@@ -15,16 +15,13 @@ import {
   type UpdatePreviewResult,
 } from '../../../protocol/update';
 import { isDiskCommas } from '../../../util/disk-commas';
-import { isDesign, sameUri } from '../../shared/designs';
+import { sameUri } from '../../shared/designs';
 import { errorMessageOf, UserError } from '../../shared/errors';
 import { columnOfPages, PagePanel, type PageParser } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
-import { chooseFiles, fileNamesOf, readChosenFiles } from './page';
+import { chooseFiles, fileNamesOf, isEditOf, isEditOfDesign, readChosenFiles, typingPause_ms } from './page';
 
 const title = 'Update from Inventory';
-
-/** Time without a keystroke in the design after which it is compared again, in ms. */
-const typingPause_ms = 400;
 
 /** The URIs of files, or a pasted sheet. */
 type UpdateSource =
@@ -114,8 +111,9 @@ class UpdatePanel extends PagePanel<ToUpdatePage> {
       },
     });
     this.add(
-      vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-        if (contentChanges.length === 0 || !isDesign(document)) return;
+      vscode.workspace.onDidChangeTextDocument((event) => {
+        const lists = 'files' in this.source ? [...this.source.files, ...(this.source.earlier ?? [])] : [];
+        if (!isEditOfDesign(event) && !isEditOf(event, lists)) return;
         [this.#isCurrent, this.#applied] = [false, 0];
         this.#revision += 1;
         clearTimeout(this.#timer);
