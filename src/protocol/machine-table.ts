@@ -129,7 +129,7 @@ export type TableEdit =
   | { readonly type: 'undo' }
   | { readonly type: 'redo' };
 
-/** A row of a pasted sheet. `otherCells` are those in columns that the table does not have, by their titles. */
+/** A row of a pasted sheet. `texts` has its name, and `otherCells` the other cells by their titles. */
 export interface SheetRow extends RowChange {
   readonly otherCells?: RowChange['texts'];
 }
@@ -139,7 +139,7 @@ export type FromMachineTable =
   | TableEdit
   | { readonly type: 'view'; readonly view: TableView }
   | { readonly type: 'select'; readonly elements: readonly string[] }
-  /** A pasted sheet that adds virtual machines gets the preview of an update. */
+  /** A pasted sheet with titles gets the preview of an update. */
   | { readonly type: 'sheet'; readonly rows: readonly SheetRow[]; readonly note: string }
   | { readonly type: 'csv'; readonly text: string }
   | { readonly type: 'verdict' };

@@ -9,7 +9,7 @@ export interface ListedMachine {
   readonly name: string;
   /** By the keys of the columns in the table of virtual machines. */
   readonly texts: Readonly<Record<string, string>>;
-  /** The cells of a pasted sheet that belong to no column of the table, by their titles. */
+  /** The cells of a pasted sheet by their titles, until its columns are matched with those of the table. */
   readonly otherCells?: Readonly<Record<string, string>>;
   /** The attributes that it does not have, such as the limits of dynamic memory. */
   readonly unset?: readonly string[];

@@ -1,4 +1,5 @@
 /** The paragraphs from which the text of a new design is put together. */
+import { driveLetters, numberedGuid, rootOfGuid } from '../util/volume-roots';
 import {
   computerOfShare,
   isBefore2012R2,
@@ -273,15 +274,12 @@ function sharedVolumes({ kind, nodes, machines, storage, release }: NewDesignAns
   });
 }
 
-/** A to C are reserved, and D is often the DVD drive. */
-const driveLetters = 'EFGHIJKLMNOPQRSTUVWXYZ';
-
 /** Returns a disk for each virtual machine. The volumes have GUIDs if there are not enough drive letters. */
 function ownDisks({ machines }: NewDesignAnswers): readonly Disk[] {
   const hasLetters = machines <= driveLetters.length;
   return Array.from({ length: machines }, (_, index) => {
-    const guid = `{00000000-0000-0000-0000-${String(index + 1).padStart(12, '0')}}`;
-    const path = hasLetters ? `${driveLetters.charAt(index)}:` : `\\\\?\\Volume${guid}`;
+    const guid = numberedGuid(index + 1);
+    const path = (hasLetters ? driveLetters[index] : undefined) ?? rootOfGuid(guid);
     const volume = hasLetters ? `"${path}"` : `{ guid = "${guid}" }`;
     return { path, lines: diskOnSan(`LUN${index + 1}`, index + 1, '60GB', volume) };
   });

@@ -65,14 +65,14 @@ export function writeClipboard(rows: TextRows): string {
   return joinRows(rows, '\t', /["\t\r\n]/);
 }
 
-/** Only tabs separate cells, and empty rows count: otherwise values would move to other rows. */
-export function readClipboard(text: string): TextRows {
+/** Only one sign separates cells, and empty rows count: otherwise values would move to other rows. */
+export function readClipboard(text: string, separator: '\t' | ';' | ',' = '\t'): TextRows {
   const rows: string[][] = [[]];
-  const cell = /(?:"([^"]*(?:""[^"]*)*)"|([^\t\r\n]*))(\t|\r\n|\n|\r|$)/g;
-  for (const [, quoted, plain = '', end] of text.replace(/(?:\r\n|\n|\r)$/, '').matchAll(cell)) {
+  const cell = new RegExp(`(?:"([^"]*(?:""[^"]*)*)"|([^${separator}\\r\\n]*))(${separator}|\\r\\n|\\n|\\r|$)`, 'g');
+  for (const [, quoted, plain = '', end] of text.replace(/^\uFEFF|(?:\r\n|\n|\r)$/g, '').matchAll(cell)) {
     rows.at(-1)?.push(withoutApostrophe(quoted?.replaceAll('""', '"') ?? plain));
     if (end === '') break;
-    if (end !== '\t') rows.push([]);
+    if (end !== separator) rows.push([]);
   }
   return rows;
 }

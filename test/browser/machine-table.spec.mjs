@@ -86,9 +86,12 @@ describe('the table of virtual machines', () => {
     await focusEditor(page, name);
     await runCommand(page, 'HA Cluster: Show Table of Virtual Machines');
     await cell(0, 0).click();
-    await page.evaluate(() => navigator.clipboard.writeText('VM\tRAM\r\nweb1\t2\r\nWEB2\t16\r\nNEW\t4\r\n'));
+    await page.evaluate(() =>
+      navigator.clipboard.writeText('VM\tRAM\tNotes\r\nweb1\t2\told\r\nWEB2\t16\r\nNEW\t4\r\n'),
+    );
     await page.keyboard.press('Control+v');
     await panel(page).getByRole('heading', { name: '1 VM is new, 2 have changed, 1 is missing' }).waitFor();
+    await panel(page).locator('p:has(~ section table)', { hasText: 'not read: Notes.' }).waitFor();
     await panel(page).getByRole('checkbox', { name: 'DB', exact: true }).check();
     await panel(page).getByText('All 3 VMs need its data.').waitFor();
     await screenshot(page, 'update from a sheet');

@@ -60,14 +60,20 @@ describe('the bar', () => {
   const node = { ...cluster, elements: ['node:A'] };
   const draft = { kind: 'node', isNested: false, texts: {} };
   const set = { type: 'set', field: '', text: '' } as const;
+  const machine = { position: 0, element: 'resource:V' };
 
   it.each([
     [describeFormChange(set, cluster, cluster), 'Changed the cluster.'],
     [describeFormChange(set, node, node), 'Changed A.'],
     [describeFormChange({ type: 'submit' }, { ...cluster, draft }, node), 'Added A.'],
     [describeFormChange({ type: 'fix', message: '', title: 'Write 64GB' }, node, node), 'Applied “Write 64GB”.'],
-    [describeRowChanges([{ machine: { position: 0, element: 'resource:V' }, texts: {} }]), 'Changed V.'],
+    [describeRowChanges([{ machine, texts: {} }]), 'Changed V.'],
     [describeRowChanges([{ texts: { name: 'W' } }]), 'Added W.'],
+    [describeRowChanges([{ machine, texts: { name: 'X' } }]), 'Renamed V to X.'],
+    [
+      describeRowChanges([{ machine, texts: { name: 'X', memory: '8' } }, { texts: { name: 'W' } }]),
+      'Renamed V to X. Changed X. Added W.',
+    ],
   ])('names an edit: %s', (summary, expected) => {
     expect(summary).toBe(expected);
   });

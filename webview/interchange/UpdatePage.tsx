@@ -216,10 +216,6 @@ export function UpdatePage({ host }: { readonly host: PageHost<ToUpdatePage, Fro
             />
           )}
           {content.diskCommas && <CommaChoice chosen={content.diskCommas} choose={chooseCommas} />}
-          {Object.entries(sections).map(([key, section]) => {
-            const changes = preview.changes.filter((change) => change.section === key);
-            return changes.length > 0 && <ChangeTable key={key} {...{ section, changes, selected, select }} />;
-          })}
           {preview.gaps.length > 0 && (
             <section>
               <h3>Not compared</h3>
@@ -229,10 +225,12 @@ export function UpdatePage({ host }: { readonly host: PageHost<ToUpdatePage, Fro
             </section>
           )}
           {preview.notes.map((note) => (
-            <p key={note} class="quiet">
-              {note}
-            </p>
+            <p key={note}>{note}</p>
           ))}
+          {Object.entries(sections).map(([key, section]) => {
+            const changes = preview.changes.filter((change) => change.section === key);
+            return changes.length > 0 && <ChangeTable key={key} {...{ section, changes, selected, select }} />;
+          })}
           {preview.assumptions.length > 0 && (
             <Fold title="Assumed" count={formatNumber(preview.assumptions.length)}>
               {preview.assumptions.map((text) => (

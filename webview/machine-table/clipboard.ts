@@ -1,6 +1,6 @@
 /** Copies, pastes and fills cells. Only rows that are shown take part. */
 
-import type { ColumnHead, MachineColumn } from '../../src/protocol/machine-table';
+import type { ColumnHead, MachineColumn, SheetRow } from '../../src/protocol/machine-table';
 import {
   readClipboard,
   spreadsheetRows,
@@ -13,6 +13,7 @@ import {
 import { formatCount, formatSome } from '../../src/util/text';
 import { newRow } from './rows';
 import type { TableState } from './state';
+import { filledCells, readTitledSheet, type TitledSheet } from './titles';
 
 function withRows(
   state: TableState,
@@ -47,109 +48,99 @@ export function fillCells(state: TableState, textOf: (key: string) => string): v
   else state.notice = state.rows.selectedColumns()[0]?.readOnly;
 }
 
-/** Where a pasted column goes. `unit` is the one in its title. */
-interface PastedColumn {
-  readonly title: string;
-  readonly head: ColumnHead | undefined;
-  readonly unit?: string | undefined;
+const isTotal = (name: string): boolean => sumName.test(name) || subtotalName.test(name);
+
+function describeSkipped(skipped: ReadonlySet<string>): string {
+  return skipped.size > 0 ? `Not pasted: ${formatSome([...skipped])}.` : '';
 }
 
-/** Reads a row as titles; undefined unless it names the virtual machines and one more column. */
-function columnsByTitle(titles: readonly string[], heads: readonly ColumnHead[]): readonly PastedColumn[] | undefined {
-  const keyOf = (title: string): string => title.toLowerCase().replace(/[^\p{L}\d]/gu, '');
-  const parsed = titles.map((title) => {
-    const [, key = keyOf(title), unit] = /^(.+?)(?:in)?([kmgt]i?b)$/.exec(keyOf(title)) ?? [];
-    return { title, key, unit: unit?.toUpperCase() };
-  });
-  const found = new Map<unknown, ColumnHead>();
-  for (const head of heads) {
-    const [best] = [head.label, ...(head.titles ?? [])].flatMap((name) =>
-      parsed.filter((column) => column.key === keyOf(name) && !found.has(column)),
-    );
-    if (best) found.set(best, head);
-  }
-  const hasNames = found.size > 1 && [...found.values()].some(({ key }) => key === 'name');
-  return hasNames ? parsed.map((column) => ({ ...column, head: found.get(column) })) : undefined;
-}
-
-/** `ids` are the rows for the lines. A line without one becomes a virtual machine. A sheet with titles gets a preview. */
-function pasteLines(
-  state: TableState,
-  lines: TextRows,
-  columns: readonly PastedColumn[],
-  ids: readonly (string | undefined)[],
-  hasTitles = false,
-): void {
+/** `ids` are the rows for the lines. A line without one becomes a virtual machine. */
+function pasteLines(state: TableState, lines: TextRows, heads: readonly ColumnHead[], ids: readonly string[]): void {
   const texts = new Map<string, Record<string, string>>();
-  const otherCells = new Map<string, Record<string, string>>();
   const skipped = new Set<string>();
   for (const [index, line] of lines.entries()) {
     const known = ids[index];
-    if (known === undefined && line.every((text) => text.trim() === '')) continue;
-    const id = known === undefined || texts.has(known) ? `${newRow} ${index}` : known;
+    if (known === undefined && filledCells(line).length === 0) continue;
+    const id = known ?? `${newRow} ${index}`;
     const row: Record<string, string> = {};
     for (const [column, text] of line.entries()) {
-      const { title = `column ${column + 1}`, head, unit } = columns[column] ?? {};
-      if (head && head.readOnly === undefined) row[head.key] = unit && /\d\s*$/.test(text) ? `${text} ${unit}` : text;
-      else if (hasTitles && !head) otherCells.set(id, { ...otherCells.get(id), ...(text !== '' && { [title]: text }) });
-      else if (head?.key !== 'outage' && text !== state.cell(id, head?.key ?? '').text) skipped.add(title);
+      const head = heads[column];
+      if (head && head.readOnly === undefined) row[head.key] = text;
+      else if (!head && text.trim() !== '') skipped.add(`column ${column + 1}`);
     }
     // Another case is the same name.
     if (id === known && row['name']?.toLowerCase() === state.cell(id, 'name').text.toLowerCase()) delete row['name'];
     const name = row['name']?.trim() ?? '';
-    if (sumName.test(name) || subtotalName.test(name)) skipped.add(`the row ${name}`);
-    else if (hasTitles && name === '' && id !== known) skipped.add('rows without a name');
+    if (isTotal(name)) skipped.add(`the row ${name}`);
     else texts.set(id, row);
   }
-  if (!columns.some(({ head }) => head?.key === 'name') && texts.size > ids.length) {
+  if (!heads.some(({ key }) => key === 'name') && texts.size > ids.length) {
     state.notice = `Nothing was changed. The clipboard has ${formatCount(lines.length, 'row')}, and the table has ${ids.length} from here on. New rows need a name.`;
     return;
   }
-  const note = skipped.size > 0 ? `Not pasted: ${formatSome([...skipped])}.` : '';
-  if (hasTitles && texts.size > 0) {
-    const rows = [...texts].map(([id, row]) => ({
-      texts: { name: state.cell(id, 'name').text, ...row },
-      otherCells: otherCells.get(id) ?? {},
-    }));
-    return state.send({ type: 'sheet', rows, note });
-  }
   state.edit({ type: 'change', texts });
-  if (note !== '') state.notice = note;
+  if (skipped.size > 0) state.notice = describeSkipped(skipped);
+}
+
+/** Returns a title for each column. An empty or repeated one gets the number of its column. */
+function distinctTitles({ titles, lines }: TitledSheet): readonly string[] {
+  const width = lines.reduce((widest, { length }) => Math.max(widest, length), titles.length);
+  const plain = Array.from({ length: width }, (_, index) => titles[index]?.replaceAll(/\s+/g, ' ').trim() ?? '');
+  return plain.map((title, index) => {
+    if (title === '') return `column ${index + 1}`;
+    return plain.indexOf(title) === index ? title : `${title} (column ${index + 1})`;
+  });
+}
+
+/** Asks for the preview of a sheet. Returns why there is none. */
+function previewSheet(state: TableState, sheet: TitledSheet): string | undefined {
+  const { nameAt, lines, above } = sheet;
+  if (nameAt === undefined)
+    return 'The titles have no column of names. Copy that column too, with the title “Name”, or copy the cells without titles.';
+  const titles = distinctTitles(sheet);
+  const { table, ids } = state.rows;
+  const existing = new Map(table.columns[0]?.cells.map(({ text }) => [text.trim().toLowerCase(), text]));
+  const shown = new Set(ids.map((id) => state.cell(id, 'name').text.trim().toLowerCase()));
+  const headingRows = above.filter((line) => filledCells(line).length > 0).length;
+  const skipped = new Set(headingRows > 0 ? [`${formatCount(headingRows, 'row')} above the titles`] : []);
+  const rows: SheetRow[] = [];
+  for (const line of lines.filter((cells) => filledCells(cells).length > 0)) {
+    const name = line[nameAt]?.trim() ?? '';
+    const known = existing.get(name.toLowerCase());
+    if (known && !shown.has(name.toLowerCase())) return `The filter hides ${known}. Clear it, and paste again.`;
+    const cells = titles.map((title, index) => [title, line[index] ?? ''] as const);
+    if (!known && !/[\p{L}\d]/u.test(name)) skipped.add('rows without a name');
+    else if (!known && (isTotal(name) || name === titles[nameAt])) skipped.add(`the row ${name}`);
+    else rows.push({ texts: { name }, otherCells: Object.fromEntries(cells.filter((_, index) => index !== nameAt)) });
+  }
+  if (rows.length === 0) return describeSkipped(skipped) || undefined;
+  state.send({ type: 'sheet', rows, note: describeSkipped(skipped) });
+  return undefined;
+}
+
+/** Empty lines at the end only clear cells that are selected. */
+function linesToPaste(clipboard: string, selectedRows: number): TextRows {
+  const lines = readClipboard(clipboard);
+  const filledLength = lines.findLastIndex((line) => filledCells(line).length > 0) + 1;
+  return lines.length === selectedRows ? lines : lines.slice(0, Math.max(1, filledLength));
 }
 
 /** Pastes from the first selected cell on. With titles, columns are found by these, and rows by their names. */
 export function pasteCells(state: TableState, clipboard: string): void {
   const { rows } = state;
-  const lines = readClipboard(clipboard);
-  const [first = []] = lines;
-  // A sheet can have a heading and empty rows above its titles.
-  const titlesAt = lines.findIndex((line) => line.filter((text) => text.trim() !== '').length > 1);
-  const others = lines.slice(titlesAt + 1);
-  const [shown, selected] = [rows.ids.slice(0, -1), rows.selectedIds()];
-  const titled = columnsByTitle(lines[titlesAt] ?? [], rows.table.allColumns);
-  if (titled) {
-    const nameAt = titled.findIndex(({ head }) => head?.key === 'name');
-    const byName = new Map<string | undefined, string>(
-      shown.map((id) => [state.cell(id, 'name').text.trim().toLowerCase(), id]),
-    );
-    const names = others.map((line) => line[nameAt]?.trim().toLowerCase());
-    const added = new Set(names.filter((name) => !byName.has(name)));
-    const hidden = rows.table.columns[0]?.cells.find(({ text }) => added.has(text.trim().toLowerCase()));
-    if (hidden && shown.length < rows.table.elements.length) {
-      state.notice = `Nothing was changed. The filter hides ${hidden.text}. Clear it, and paste again.`;
-      return;
-    }
-    return pasteLines(
-      state,
-      others,
-      titled,
-      names.map((name) => byName.get(name)),
-      true,
-    );
+  const { columns: shown, allColumns } = rows.table;
+  const columns = shown.slice(shown.findIndex((_, column) => rows.isSelected({ column })));
+  const values = [...(shown[0]?.cells.map(({ text }) => text) ?? []), ...(columns[0]?.choices ?? [])];
+  const sheet = readTitledSheet(clipboard, { heads: allColumns, selected: columns[0], values });
+  if (sheet) {
+    const refusal = previewSheet(state, sheet);
+    state.notice = refusal && `Nothing was changed. ${refusal}`;
+    return;
   }
+  const selected = rows.selectedIds();
+  const lines = linesToPaste(clipboard, selected.length);
+  const [first = []] = lines;
   if (lines.length === 1 && first.length === 1 && selected.length > 0) return fillCells(state, () => first[0] ?? '');
-  const left = rows.table.columns.findIndex((_, column) => rows.isSelected({ column }));
-  const columns = rows.table.columns.slice(left).map((head) => ({ title: head.label, head }));
   if (selected.length > 0 && selected.length % lines.length === 0)
     return pasteLines(
       state,
@@ -157,5 +148,5 @@ export function pasteCells(state: TableState, clipboard: string): void {
       columns,
       selected,
     );
-  pasteLines(state, lines, columns, shown.slice(rows.ids.indexOf(selected[0] ?? newRow)));
+  pasteLines(state, lines, columns, rows.ids.slice(rows.ids.indexOf(selected[0] ?? newRow), -1));
 }

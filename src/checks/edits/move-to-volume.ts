@@ -9,11 +9,12 @@ import { declaredSpellingOf, resolveInGroup } from '../../model/paths';
 import type { PathValue } from '../../model/values';
 import { groupBy, present, unique } from '../../util/arrays';
 import { formatSome } from '../../util/text';
+import { rootOfGuid } from '../../util/volume-roots';
 import { dependencyTermsOf } from '../queries/dependencies';
 import { isWitness } from '../queries/disks';
 import type { DesignEdit } from './change-element';
 import { removeNeeds } from './dependency';
-import { unknownName } from './properties/typed-values';
+import { unknownName, withoutQuotes } from './properties/typed-values';
 import { attributeIn, removeKeepingComments, setAttribute, type BlockAt } from './text';
 
 /** A volume, a share or a local drive. A disk gives its name to its only volume. */
@@ -48,7 +49,7 @@ export function pathsOfMachine({ resources }: Cluster, machine: VirtualMachine):
 }
 
 function volumeRoot(disk: Disk, { path, values }: Volume): FileRoot {
-  const root = path?.text ?? `\\\\?\\Volume{${values.guid?.replace(/[{}]/g, '') ?? ''}}`;
+  const root = path?.text ?? rootOfGuid(values.guid ?? '');
   return { name: disk.volumes.length === 1 ? disk.name : root, path: root };
 }
 
@@ -80,19 +81,41 @@ export function volumeChoices(cluster: Cluster): readonly FileRoot[] {
   return [...volumes, ...unique(shares, (path) => path.toLowerCase()).map((path) => ({ name: path, path }))];
 }
 
-/** Returns a function that finds a volume by its name or path, or the first one of a disk. It accepts any share. */
+/** Returns a path and the folders above it, the longest first. */
+function pathAndFolders(path: string): readonly string[] {
+  const parts = path.split('\\');
+  return parts.map((_, index) => parts.slice(0, parts.length - index).join('\\'));
+}
+
+/** Returns what can name a volume in a text, the best first: all of it, a datastore in brackets, or a folder of a path. */
+function volumeKeysIn(text: string): readonly string[] {
+  const key = text.toLowerCase();
+  const inBrackets = /^\[([^\]]+)\][^[]*$/.exec(key) ?? /^cluster virtual disk \((.+)\)$/.exec(key);
+  if (inBrackets) return [key, inBrackets[1]?.trim() ?? ''];
+  const isList = /[,;\n]/.test(key);
+  return isList ? [key] : [key, ...pathAndFolders(key.replaceAll('/', '\\')), `${key}:`];
+}
+
+/**
+ * Returns a function that finds a volume by its name, its folder in `C:\ClusterStorage` or a path on it, or the first
+ * one of a disk. It accepts any share.
+ */
 export function volumeFinder(cluster: Cluster): (text: string) => FileRoot | { readonly refused: string } {
   const choices = volumeChoices(cluster).map((root) => ({ ...root, key: root.name.toLowerCase() }));
   const byKey = new Map(
     choices.flatMap((root) => [[root.path.toLowerCase(), root] as const, [root.key, root] as const]),
   );
+  const rootNamed = (key: string): FileRoot | undefined =>
+    byKey.get(key) ??
+    byKey.get(cluster.disks.get(key)?.volumes[0]?.path?.text.toLowerCase() ?? '') ??
+    byKey.get(`c:\\clusterstorage\\${key}`);
   return (text) => {
-    const name = text.replace(/\\$/, '');
-    const key = name.toLowerCase();
-    const found = byKey.get(key) ?? byKey.get(cluster.disks.get(key)?.volumes[0]?.path?.text.toLowerCase() ?? '');
+    const name = withoutQuotes(text.trim()).replace(/\\$/, '');
+    const [found] = volumeKeysIn(name).flatMap((key) => rootNamed(key) ?? []);
     if (found) return found;
-    if (shareRoot.test(name)) return { name, path: name };
-    return name === '' || name.includes(',') ? { refused: 'Type the name of one volume.' } : unknownName(name, choices);
+    if (name === '' || name.includes(',')) return { refused: 'Type the name of one volume.' };
+    const share = pathAndFolders(name).find((path) => shareRoot.test(path));
+    return share === undefined ? unknownName(name, choices) : { name: share, path: share };
   };
 }
 

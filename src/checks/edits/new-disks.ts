@@ -6,6 +6,7 @@ import type { Cluster } from '../../model/cluster';
 import { isAvailabilityGroup, type ClusterNode, type Replica, type Storage } from '../../model/elements';
 import { maxSynchronousReplicas } from '../../model/replicas';
 import { reaches } from '../../model/owners';
+import { guidInPath } from '../../model/paths';
 import { missingSpace, poolSpace, poolsWithReplicas } from '../../model/pool-space';
 import { isPool } from '../../model/pools';
 import { isSharePath } from '../../model/quorum';
@@ -83,6 +84,12 @@ interface NewDisk {
   readonly attributes: WrittenValues;
 }
 
+function volumeBlock(path: string): NewBlock {
+  const guid = guidInPath(path);
+  if (guid === undefined) return { keyword: 'volume', label: path };
+  return { keyword: 'volume', label: undefined, attributes: { guid: writeString(`{${guid}}`) } };
+}
+
 /** The storage that the disks of one edit share in a design that had none. */
 const newStorages = new WeakMap<TemplateContext, string>();
 
@@ -109,7 +116,7 @@ export function diskBlocks(
       ...Object.fromEntries(Object.entries(attributes).filter(([attribute]) => attribute !== 'storage')),
     },
     blocks: [
-      ...(path === undefined ? [] : [{ keyword: 'volume', label: path }]),
+      ...(path === undefined ? [] : [volumeBlock(path)]),
       ...(replica ? [{ keyword: 'replica', label: replica.name, attributes: modes }] : []),
     ],
   };
@@ -156,8 +163,7 @@ export const diskTemplate: TemplateOf = (context) => {
       const storage = cluster.storages.get(keyIn(values['storage'])) ?? usual;
       const shared = values['shared_volume'] === 'true' ? 'true' : undefined;
       const share = storage?.values.kind === 'smb' ? unused.volume(`\\\\${storage.name}\\${name}`) : undefined;
-      const path = share ?? (shared ? unused.volume() : unused.driveLetter());
-      if (path === undefined) return noDriveLetter;
+      const path = share ?? (shared ? unused.volume() : unused.driveLetterOrGuid());
       // Otherwise the disk could be the local one of a database.
       const clustered = (shared ?? share) ? undefined : 'true';
       const attributes = { clustered, ...attributesOf('disk', values), shared_volume: shared };

@@ -36,7 +36,7 @@ import {
   type TemplateContext,
   type TemplateOf,
 } from './templates';
-import { folderNameOf, noDriveLetter, successorOf } from './unused-values';
+import { folderNameOf, successorOf } from './unused-values';
 import { switchOn, usualMachineNetwork, writeSwitches } from './virtual-switches';
 
 const { GB, TB } = sizeUnits;
@@ -170,14 +170,12 @@ export class PlaceChoice {
     };
   }
 
-  /** Undefined if a drive letter is needed and none is left. */
-  choose(written: string | undefined, machine: string, bytes: number): ChosenPlace | undefined {
+  choose(written: string | undefined, machine: string, bytes: number): ChosenPlace {
     const { cluster, unused } = this.context;
     const known = this.#places.find(({ path }) => path === textsIn(written)[0]) ?? this.#added;
     if (known) return known;
     const isShared = this.#isShared;
-    const path = isShared ? unused.volume() : unused.driveLetter();
-    if (path === undefined) return undefined;
+    const path = isShared ? unused.volume() : unused.driveLetterOrGuid();
     const storage = usualStorage(cluster);
     const size = writeSize(fittingSize(cluster, storage, Math.max(isShared ? TB : 100 * GB, bytes)));
     const name = unused.name(isShared ? 'CSV1' : `${machine} Disk`);
@@ -228,10 +226,9 @@ export const machineTemplate: TemplateOf = (context) => {
     ],
     write: (name, values, isFirst) => {
       const hasDisk = values['place'] !== withoutDisk;
-      const chosen: ChosenPlace | undefined = hasDisk
+      const chosen: ChosenPlace = hasDisk
         ? place.choose(values['place'], name, bytesIn(values['disk_size']) + bytesIn(values['memory']))
         : { path: '', nodes: cluster.nodes.all };
-      if (!chosen) return noDriveLetter;
       const file = unused.file(`${chosen.path}\\${folderNameOf(name)}`, `os.${fileFormat(cluster)}`);
       const own = attributesOf('virtual_machine', values);
       const machine: NewBlock = {

@@ -5,6 +5,7 @@ import type { Storage } from '../../model/elements';
 import { namespaces } from '../../model/kinds';
 import { isInSubnet } from '../../model/networks';
 import { resolvePath } from '../../model/paths';
+import { driveLetters, numberedGuid, rootOfGuid } from '../../util/volume-roots';
 import { firstNamed } from '../queries/names';
 import { formatProblems, maxNameLength } from '../queries/text-formats';
 
@@ -21,15 +22,13 @@ export function folderNameOf(name: string): string {
   return name.replaceAll(/[\\/:*?"<>|]|\.$/g, '_');
 }
 
-/** A to C are reserved, and D is often the DVD drive. */
-const driveLetters = 'E: F: G: H: I: J: K: L: M: N: O: P: Q: R: S: T: U: V: W: X: Y: Z:'.split(' ');
-
 export const noDriveLetter = { refused: 'All drive letters are in use.' } as const;
 
 /** Each value is returned only once, so that several new elements can be written in one edit. */
 export class UnusedValues {
   readonly #given = new Set<string>();
   #files: ReadonlySet<string> | undefined;
+  #lastGuidNumber = 0;
 
   constructor(private readonly cluster: Cluster) {}
 
@@ -80,11 +79,26 @@ export class UnusedValues {
     return this.cluster.paths.byPath.get(path.toLowerCase()) !== undefined;
   }
 
+  /** `guid` has no braces. */
+  #isGuid(guid: string): boolean {
+    return this.cluster.paths.byGuid.get(guid.toLowerCase()) !== undefined;
+  }
+
   /** Returns a letter that is neither a declared volume nor a local drive. */
   driveLetter(): string | undefined {
     return driveLetters.find(
       (letter) => resolvePath(this.cluster, letter).kind === 'unknown' && this.#take('volume', letter),
     );
+  }
+
+  /** Returns a drive letter or, if none is left, the path of a GUID. */
+  driveLetterOrGuid(): string {
+    const letter = this.driveLetter();
+    if (letter !== undefined) return letter;
+    const isTaken = (guid: string): boolean => this.#isGuid(guid) || !this.#take('guid', guid);
+    do this.#lastGuidNumber += 1;
+    while (isTaken(numberedGuid(this.#lastGuidNumber).slice(1, -1)));
+    return rootOfGuid(numberedGuid(this.#lastGuidNumber));
   }
 
   /** Returns a path for a Cluster Shared Volume or a mount point. */
@@ -104,7 +118,7 @@ export class UnusedValues {
   /** Returns a GUID in braces that differs from another in its last digits. */
   guid(other: string): string {
     const first = other.replaceAll(/[{}]/g, '').replace(/.{0,4}$/, '0001');
-    return `{${this.#first('guid', first, (one) => this.cluster.paths.byGuid.get(one.toLowerCase()) !== undefined)}}`;
+    return `{${this.#first('guid', first, (guid) => this.#isGuid(guid))}}`;
   }
 
   /** Returns the next LUN of a storage; undefined if its disks have none. */

@@ -18,6 +18,7 @@ import { driveKeysOf, hostVolumeOf, resolvePath, type Resolution } from '../../m
 import { witnessDisk } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
 import { hasKnownNetworks } from '../../model/single-paths';
+import { rootOfGuid } from '../../util/volume-roots';
 import type { DisksOfGroup, Checked } from '../facts/types';
 import { ruleThresholds } from '../phrases';
 import { filesOfResource } from './files';
@@ -154,7 +155,7 @@ export function isMountHalfClustered(cluster: Cluster, volume: Volume): boolean 
  */
 function volumeRootOf({ path, values }: Volume): string | undefined {
   if (path) return path.text;
-  return values.guid === undefined ? undefined : `\\\\?\\Volume{${values.guid.replaceAll(/[{}]/g, '')}}`;
+  return values.guid === undefined ? undefined : rootOfGuid(values.guid);
 }
 
 function rootsOn(disks: readonly (Disk | undefined)[]): readonly string[] {

@@ -2,7 +2,7 @@
 
 import type { RowChange } from '../../protocol/machine-table';
 import type { FormChange, FormTarget } from '../../protocol/properties';
-import { formatSome } from '../../util/text';
+import { formatSome, paragraph } from '../../util/text';
 
 function nameOf(element: string): string {
   return element.slice(element.indexOf(':') + 1);
@@ -21,9 +21,25 @@ export function describeFormChange(change: FormChange, before: FormTarget, after
   return `${isAdded ? 'Added' : 'Changed'} ${names}.`;
 }
 
+/** Names the new names first, because cells that are pasted onto other rows rename these. */
 export function describeRowChanges(rows: readonly RowChange[]): string {
-  const names = rows.map(({ machine, texts }) =>
-    machine ? nameOf(machine.element) : (texts['name'] ?? 'a virtual machine'),
+  const renamed: string[] = [];
+  const changed: string[] = [];
+  const added: string[] = [];
+  for (const { machine, texts } of rows) {
+    const { name: typedName, ...values } = texts;
+    if (!machine) {
+      added.push(typedName ?? 'a virtual machine');
+      continue;
+    }
+    const oldName = nameOf(machine.element);
+    const name = typedName?.trim() ?? oldName;
+    if (name !== oldName) renamed.push(`${oldName} to ${name}`);
+    if (name === oldName || Object.keys(values).length > 0) changed.push(name);
+  }
+  return paragraph(
+    renamed.length > 0 && `Renamed ${formatSome(renamed)}.`,
+    changed.length > 0 && `Changed ${formatSome(changed)}.`,
+    added.length > 0 && `Added ${formatSome(added)}.`,
   );
-  return `${rows.some(({ machine }) => machine) ? 'Changed' : 'Added'} ${formatSome(names)}.`;
 }

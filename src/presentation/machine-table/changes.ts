@@ -2,7 +2,7 @@
 
 import { newNameProblem } from '../../checks/edits/add-elements';
 import { addToApplications, applicationNamesIn, removeFromApplications } from '../../checks/edits/application-members';
-import { moveFiles } from '../../checks/edits/move-to-volume';
+import { moveFiles, volumeFinder } from '../../checks/edits/move-to-volume';
 import { addBlocks, inLineBreaksOf, type NewTopBlock } from '../../checks/edits/new-blocks';
 import { machineTemplate, spreadOverPlaces, withoutDisk } from '../../checks/edits/new-machines';
 import { placedEdits, type PlacedEdit } from '../../checks/edits/placed-edits';
@@ -26,7 +26,7 @@ import {
   type MachineRow,
 } from './columns';
 import { outdatedText } from '../../protocol/files';
-import type { RowChange, TableRefusal } from '../../protocol/machine-table';
+import type { ColumnHead, RowChange, TableRefusal } from '../../protocol/machine-table';
 import { groupBy } from '../../util/arrays';
 import type { DesignDraft } from './draft';
 
@@ -131,12 +131,26 @@ function addMachines(design: Design, changes: readonly RowChange[]): TableEdits 
   return placed(design, inLineBreaksOf(design, [...edits, ...addBlocks(design, added)]));
 }
 
+/** Returns a function that rewrites a text of a spreadsheet as the cells of a column have it. */
+function textReader({ cluster }: Design, { key, kind }: ColumnHead): (text: string) => string {
+  if (kind === 'size') return (text) => withoutThousands(text, key);
+  if (key === 'state') return stateIn;
+  if (key !== 'volume') return (text) => text;
+  const findVolume = volumeFinder(cluster);
+  return (text) => {
+    const found = findVolume(text);
+    return 'name' in found ? found.name : text;
+  };
+}
+
 /** Returns the cells of a column that get a text. An empty cell of a new row keeps its usual value. */
 export function cellChanges(
   design: Design,
-  { head: { key, kind }, cellOf }: ColumnDefinition,
+  { head, cellOf }: ColumnDefinition,
   changes: readonly RowChange[],
 ): readonly CellChange[] {
+  const { key, kind } = head;
+  const readText = textReader(design, head);
   const rows = new Map(machineRowsOf(design).map((row) => [row.machine.key, row]));
   const sizes = new Map<string, number>();
   const mbIn = (text: string): number => {
@@ -149,14 +163,10 @@ export function cellChanges(
     const text = change.texts[key]?.trim();
     if (!row || text === undefined || (text === '' && !change.machine)) return [];
     const { text: old, amount = NaN, isInherited = false } = cellOf(row);
-    const isSame =
-      text === old.trim() || (text === '' ? isInherited : kind === 'size' && mbIn(text) === roundedMb(amount));
-    return {
-      index,
-      row,
-      text: kind === 'size' ? withoutThousands(text, key) : key === 'state' ? stateIn(text) : text,
-      differs: !isSame,
-    };
+    const read = readText(text);
+    const hasSameValue = kind === 'size' ? mbIn(text) === roundedMb(amount) : read === old;
+    const isSame = text === old.trim() || (text === '' ? isInherited : hasSameValue);
+    return { index, row, text: read, differs: !isSame };
   });
 }
 

@@ -9,7 +9,8 @@ import {
   type FormBlock,
 } from '../../checks/edits/properties/blocks';
 import { soleMachineOf } from '../../diagram/ids';
-import { inventoryFields } from '../../interchange/import/inventory/columns';
+import { fillerWords, inventoryFields } from '../../interchange/import/inventory/columns';
+import { usualTargetTitles } from '../../interchange/import/inventory/targets';
 import type { Place } from '../../language/declaration';
 import { blocks } from '../../language/schema/schema';
 import { sharedAttributes } from '../../language/schema/targets';
@@ -91,6 +92,7 @@ const heads: Readonly<Record<string, Partial<ColumnHead>>> = {
   memory: { titles: titlesIn(imported.memory.names) },
   processors: { kind: 'count', titles: titlesIn(imported.processors.names) },
   state: { label: 'State', titles: titlesIn(imported.state.names) },
+  tier: { titles: titlesIn(usualTargetTitles.tier) },
   minimum_memory: { label: 'Minimum memory' },
   maximum_memory: { label: 'Maximum memory' },
   memory_demand: { label: 'Memory demand' },
@@ -154,8 +156,19 @@ function attributeColumn(
   ];
 }
 
+/** Returns the titles of the names, the best first. Those that can also mean the node, such as `Host`, come last. */
+function nameTitles(): readonly string[] {
+  const ofNodes = titlesIn(imported.host.names);
+  const plain = titlesIn(imported.name.names);
+  const longer = titlesIn(fillerWords.machines).flatMap((word) => plain.map((title) => `${word} ${title}`));
+  return [
+    ...[...plain, ...longer].filter((title) => !ofNodes.includes(title)),
+    ...plain.filter((title) => ofNodes.includes(title)),
+  ];
+}
+
 const nameColumn: ColumnDefinition = {
-  head: { key: 'name', label: 'Name', kind: 'text', titles: titlesIn(imported.name.names) },
+  head: { key: 'name', label: 'Name', kind: 'text', titles: nameTitles() },
   cellOf: ({ machine }) => ({ text: machine.name }),
 };
 
@@ -186,7 +199,7 @@ function storageColumn({ disks }: Cluster): ColumnDefinition {
 
 function volumeColumn(cluster: Cluster): ColumnDefinition {
   return {
-    head: { key: 'volume', label: 'Volume', kind: 'text' },
+    head: { key: 'volume', label: 'Volume', kind: 'text', titles: titlesIn(imported.volume.names) },
     cellOf: ({ machine }) => ({
       text: distinct(pathsOfMachine(cluster, machine).map((path) => fileRootOf(cluster, path).name)).join(', '),
     }),
@@ -204,7 +217,7 @@ function applicationColumn(cluster: Cluster): ColumnDefinition {
   for (const application of cluster.applications.all)
     for (const member of membersBehind(cluster, application)) append(names, member, application.name);
   return {
-    head: { key: 'application', label: 'Application', kind: 'list' },
+    head: { key: 'application', label: 'Application', kind: 'list', titles: titlesIn(usualTargetTitles.application) },
     choices: () => cluster.applications.all.slice(0, maxChoices).map(({ name }) => name),
     cellOf: ({ machine }) => ({ text: names.get(machine)?.join(', ') ?? '' }),
   };

@@ -39,7 +39,8 @@ export function newMachines(
     const { application, volume, owner, state = 'running', ...others } = cells;
     const isStopped = stateIn(state) !== 'running';
     const stated: ListedMachine['texts'] = { ...others, ...(isStopped && { state }) };
-    const root = volume && [volume, `C:\\ClusterStorage\\${volume}`].map(findVolume).find((found) => 'path' in found);
+    const found = volume === undefined ? undefined : findVolume(volume);
+    const root = found && 'path' in found ? found : undefined;
     const node = owner && (cluster.nodes.get(keyOf(owner)) ?? cluster.nodes.get(nodeKey(owner)));
     const bytes = bytesOfCell(design, 'storage', stated['storage'] ?? usual['storage']);
     // The volumes that are named fill up first.
@@ -55,7 +56,7 @@ export function newMachines(
       stated,
       bytes,
       madeUp,
-      named: root && root.name,
+      named: root?.name,
       owner: node && node.name,
     };
   });

@@ -95,9 +95,7 @@ export function applyDifferences(design: Design, differences: readonly Differenc
   const draft = new DesignDraft(design);
   const apply = (edits: readonly Edit[]): void =>
     draft.apply(placedEdits(inLineBreaksOf(draft.design, edits), draft.design.documents) ?? []);
-  const disks = diskEdits(design, differences);
-  if ('refused' in disks) return disks;
-  apply([...disks.edits, ...addTiers(design, newTiersOf(design, differences))]);
+  apply([...diskEdits(design, differences), ...addTiers(design, newTiersOf(design, differences))]);
   const rows = rowChanges(design, differences);
   // New virtual machines come second, so that they find their nodes after the others have grown.
   for (const some of [rows.filter(({ machine }) => machine), rows.filter(({ machine }) => !machine)]) {

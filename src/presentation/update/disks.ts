@@ -3,9 +3,9 @@
 import { withoutOverlaps } from '../../checks/edits/delete-element';
 import { addBlocks, addInnerBlocks, withValues, type NewTopBlock } from '../../checks/edits/new-blocks';
 import { fileFormat, PlaceChoice, spreadOverPlaces } from '../../checks/edits/new-machines';
-import { removeAssumption, type FormEdit } from '../../checks/edits/properties/attributes';
+import { removeAssumption } from '../../checks/edits/properties/attributes';
 import { removeKeepingComments, type BlockAt } from '../../checks/edits/text';
-import { folderNameOf, noDriveLetter, UnusedValues } from '../../checks/edits/unused-values';
+import { folderNameOf, UnusedValues } from '../../checks/edits/unused-values';
 import { keyOf } from '../../interchange/import/inventory/targets';
 import type { Edit } from '../../language/declaration';
 import { sizeUnits, writeSize } from '../../language/schema/units';
@@ -187,8 +187,8 @@ export function usedSizeLimitEdits({ cluster }: Design, machines: readonly Virtu
 }
 
 /** A new disk is put beside the first one. The first one is put on the volume with the most free space, or on a new volume. */
-function additionEdits(design: Design, added: readonly Difference[]): FormEdit {
-  if (added.length === 0) return { edits: [] };
+function additionEdits(design: Design, added: readonly Difference[]): readonly Edit[] {
+  if (added.length === 0) return [];
   const { cluster } = design;
   const places = new PlaceChoice(templateContext(design, new UnusedValues(cluster)));
   const placeFor = spreadOverPlaces(cluster);
@@ -201,9 +201,7 @@ function additionEdits(design: Design, added: readonly Difference[]): FormEdit {
     const first = machine.vhds[0]?.path.text;
     const bytes = sumBy(sizes, (size) => size);
     const place = first === undefined ? places.choose(placeFor(bytes), machine.name, bytes) : undefined;
-    const name = folderNameOf(machine.name);
-    const folder = first?.replace(/[^\\]*$/, '') ?? (place && `${place.path}\\${name}\\`);
-    if (folder === undefined) return noDriveLetter;
+    const folder = place ? `${place.path}\\${folderNameOf(machine.name)}\\` : (first ?? '').replace(/[^\\]*$/, '');
     volumes.push(...(place?.blocks ?? []));
     const takePath = (number: number): string => {
       const path = `${folder}disk${number}.${fileFormat(cluster)}`;
@@ -218,16 +216,15 @@ function additionEdits(design: Design, added: readonly Difference[]): FormEdit {
     }));
     edits.push(addInnerBlocks(design, machine, vhds));
   }
-  return { edits: [...addBlocks(design, volumes), ...edits] };
+  return [...addBlocks(design, volumes), ...edits];
 }
 
 /** Resizes, removes and adds disks. */
-export function diskEdits(design: Design, differences: readonly Difference[]): FormEdit {
+export function diskEdits(design: Design, differences: readonly Difference[]): readonly Edit[] {
   const added = additionEdits(
     design,
     differences.filter(({ disk }) => disk && disk.index === undefined),
   );
-  if ('refused' in added) return added;
   // Several virtual machines can have the same pass-through disk.
   const sizes = new Map(
     differences.flatMap(({ machine, disk }) => {
@@ -238,5 +235,5 @@ export function diskEdits(design: Design, differences: readonly Difference[]): F
   const edits = [...sizes].flatMap(([at, bytes]) =>
     bytes > 0 ? sizeEdits(at, 'size', bytes) : removeKeepingComments(at.declaration, at.block.span),
   );
-  return { edits: withoutOverlaps([...edits, ...added.edits]) };
+  return withoutOverlaps([...edits, ...added]);
 }

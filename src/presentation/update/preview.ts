@@ -44,8 +44,7 @@ function describeMadeUp(design: Design, differences: readonly Difference[]): rea
         3,
         'or',
       );
-      if (key === 'volume')
-        return `The design has no volume ${lacking}, so ${names} will be on the volume with the most free space.`;
+      if (key === 'volume') return `The design has no volume ${lacking}, so the update chooses one for ${names}.`;
       if (key === 'owner')
         return `The design has no node ${lacking}, so ${names} will start on the node with the most free memory.`;
       return `The inventory has no ${key} for ${names}. The update uses what is usual in this design: ${formatSome(values)}.`;

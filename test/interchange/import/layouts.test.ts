@@ -62,7 +62,7 @@ describe('a cell with several numbers', () => {
     ['Disk GB / A,8,"80; 1,200"', '80+1200'],
     ['Disk GB / A,8,"40\n100"', '40+100'],
     ['Disk GB,Disks / A,8,"1,200",2 / B,8,100,1', '1200 100'],
-    ['Storage GB,Datastore / A,8,"1,200","ds1,ds2"', '1200'],
+    ['Storage GB,Datastore / A,8,"1,200","ds1,ds2"', '600+600'],
     ['Disk GB,Owner / A,8,"1,200","Doe, Jo"', '1200'],
     ['Disk MB,Datastores / A,8,"102,400","x,y"', '100'],
     ['Disk GB,Used GB / A,8,"80,5","40,25"', '80.5'],

@@ -324,7 +324,7 @@ scenario "Stop" {\n  at 0s stop virtual_machine WEB2\n  expect WEB2 offline\n}\n
     sampleOf<[string, string, string, RegExp]>([
       ['NEW,4,2,10,csv1,h2.example.com', 'CSV1', 'H2', /^$/],
       ['NEW,4,2,10,V1,', 'CSV1', 'H1', /^$/],
-      ['NEW,4,2,10,SSD,ESX1', 'CSV2', 'H1', /no volume “SSD”, so NEW .* no node “ESX1”, so NEW/],
+      ['NEW,4,2,10,SSD,ESX1', 'CSV2', 'H1', /no volume “SSD”, so .* for NEW.* no node “ESX1”, so NEW/],
       ['NEW,4,2,10,,\nBIG,4,2,1900,CSV2,', 'CSV1', 'H1', /^$/],
       ['NEW,4,,,CSV1,H2', 'CSV1', 'H2', /no processors for NEW.*: 1\. .*no storage for NEW.*: 60 GB\./],
     ]),

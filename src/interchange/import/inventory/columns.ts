@@ -177,7 +177,11 @@ export const inventoryFields = {
     isTemplate: machineDetails.isTemplate,
     isPlaceholder: machineDetails.isPlaceholder,
     folder: machineDetails.folder,
-    volume: { names: 'Volume, Volumes' },
+    volume: {
+      names:
+        'Volume, Volumes, Volume Name, CSV, CSVs, CSV Name, CSV Volume, Cluster Shared Volume, Cluster Shared Volumes, Cluster Volume, ' +
+        'Datastore, Datastores, Datastore Name',
+    },
     priority: { names: 'HA Restart Priority, Priority' },
     rules: { names: 'Cluster rule(s)' },
     ruleNames: { names: 'Cluster rule name(s)' },

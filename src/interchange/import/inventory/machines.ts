@@ -7,6 +7,7 @@ import { flawIn } from '../unusable';
 import { inventoryFields, maxDiskColumns, powerStateWords, type FieldName } from './columns';
 import type { InventoryDisk, InventoryMachine, InventoryNote } from './elements';
 import { idKey, nameKey, rowFinder, vcenterOf, type MachineRow } from './join';
+import { datastoreOf } from './storage';
 import { withoutSums } from './sums';
 import { isUnreadable, type InventoryRow } from './table';
 import { reportUnnamedStorage } from './unnamed-rows';
@@ -146,9 +147,12 @@ function plainDisk(size: number | undefined): InventoryDisk {
   return { size, path: undefined, isRaw: false, isThin: false, shared: undefined };
 }
 
-/** Returns the volumes that a row names. A size, a drive letter or a share is not a name. */
+/** Returns the volumes that a row names, also in a path. A size, a drive letter or a share is not a name. */
 function volumesOf(row: InventoryRow<'machines'>): readonly string[] {
-  return (row.text('volume') ?? '').split(/\s*[,;\n]\s*/).filter((name) => /^\p{L}[^:\\\]]+$/u.test(name));
+  return (row.text('volume') ?? '')
+    .split(/\s*[,;\n]\s*/)
+    .map((path) => datastoreOf({ path }) ?? path)
+    .filter((name) => /^\p{L}[^:\\\]]+$/u.test(name));
 }
 
 /** Puts the disks on the volumes in their order. If there are more volumes than disks, these share the last disk equally. */

@@ -33,7 +33,7 @@ export function volumePath(datastore: string): string {
   return `C:\\ClusterStorage\\${folderName(datastore)}`;
 }
 
-const onSharedVolume = /^C:\\ClusterStorage\\([^\\]+)\\./i;
+const onSharedVolume = /^C:\\ClusterStorage\\[^\\]+\\./i;
 const onShare = /^\\\\[^\\?.][^\\]*\\[^\\]+\\./;
 
 /** Hyper-V can keep using a file on a Cluster Shared Volume or a file share. */
@@ -41,7 +41,7 @@ const hasRealPath = ({ path = '' }: InventoryDisk): boolean => onSharedVolume.te
 
 /** Returns the datastore or Cluster Shared Volume in the path of a disk. */
 export function datastoreOf({ path = '' }: Pick<InventoryDisk, 'path'>): string | undefined {
-  return (/^\[([^\]]+)\]/.exec(path) ?? onSharedVolume.exec(path))?.[1];
+  return (/^\[([^\]]+)\]/.exec(path) ?? /^C:\\ClusterStorage\\([^\\]+)/i.exec(path))?.[1];
 }
 
 const sizeOf = (disks: readonly InventoryDisk[]): number => disks.reduce((sum, { size = 0 }) => sum + size, 0);

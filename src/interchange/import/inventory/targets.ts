@@ -17,7 +17,7 @@ export interface TargetColumns {
   readonly preselects?: boolean;
 }
 
-const usualTitles = {
+export const usualTargetTitles = {
   tier: 'Tier, Recovery Tier, Service Tier, DR Tier',
   application: 'Application, Applications, Application Name, App, Anwendung',
 } as const;
@@ -26,9 +26,9 @@ const usualTitles = {
 export function targetColumn(
   titles: readonly string[],
   wanted: TargetColumns,
-  field: keyof typeof usualTitles,
+  field: keyof typeof usualTargetTitles,
 ): string {
-  const usual = wanted.preselects ? columnKeys(usualTitles[field]) : [];
+  const usual = wanted.preselects ? columnKeys(usualTargetTitles[field]) : [];
   return wanted[field] ?? usual.flatMap((key) => titles.filter((title) => columnKey(title) === key))[0] ?? '';
 }
 

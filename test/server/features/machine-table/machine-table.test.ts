@@ -24,12 +24,11 @@ describe('pasting into the table of virtual machines', () => {
   it.each([
     [0, 'memory', '1,5 TB\r\n24\r\n16.384 MB\r\n8\u00a0192\r\n', '1536 GB|24 GB|16 GB|8 GB'],
     [1, 'storage', '2,400 GB\n1.200,5', '1328.8 GB|2400 GB|1200.5 GB|'],
-    [0, 'processors', '8\r\n\r\n2\r\n\r\n', '8|4|2|4'],
+    [0, 'processors', '8\r\n\r\n2\r\n\r\n', '8|4|2|1'],
     [1, 'owner', 'h1\nh1\nh2', 'H1|H1|H1|H2'],
     [0, 'priority', 'no auto start', 'No auto start|Medium|Medium|'],
     [0, 'volume', 'csv2\n\\\\NAS\\VMs', 'CSV2|\\\\NAS\\VMs|CSV1|'],
     [4, 'name', "'=1+1\nNEW\n\n", 'DB|WEB10|WEB9|LAB|=1+1|NEW'],
-    [0, 'state', 'Servers\t\n\t\nVM\tState\nLAB\toff', 'Running|Running|Running|Off'],
     [0, 'state', 'VM\tPowerstate\nLAB\tpoweredOff', 'Running|Running|Running|Off'],
     [0, 'memory', 'RAM (MB)\tVM\n512\tlab\n768\tNEW', '64 GB|8 GB|4 GB|0.5 GB|0.75 GB'],
   ])('row %i, %s: %j', (row, key, text, expected) => {

@@ -7,6 +7,7 @@ import { presentMachineTable } from '../../../../src/presentation/machine-table/
 import { withOtherColumns } from '../../../../src/presentation/update/pasted';
 import type { ColumnChoices, FromMachineTable, SheetRow } from '../../../../src/protocol/machine-table';
 import { planTableChange } from '../../../../src/server/features/machine-table/machine-table';
+import { paragraph } from '../../../../src/util/text';
 import { copyCells, pasteCells } from '../../../../webview/machine-table/clipboard';
 import { TableState } from '../../../../webview/machine-table/state';
 import { updated } from '../../../support/update';
@@ -82,7 +83,7 @@ export class TableUser {
     const machines = rows.map(({ texts: { name = '', ...texts }, otherCells = {} }) => ({ name, texts, otherCells }));
     const list = withOtherColumns(this.design, { machines, leftOut: this.column('name'), remarks: [] });
     this.texts = updated(this.design, list, true);
-    this.state.notice = note || list.remarks[0]?.text;
+    this.state.notice = paragraph(note, ...list.remarks.map(({ text }) => text)) || undefined;
     this.refresh();
   }
 
