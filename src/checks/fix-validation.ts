@@ -61,17 +61,23 @@ function mayBeInUnknownBlock(finding: Finding): boolean {
   const { declaration, span } = finding.place;
   const isMisplaced =
     finding.code === 'language/unknown-block' && isWordForBlock(declaration.text.slice(span.start, span.end));
-  return (finding.code !== 'language/syntax' && !isMisplaced) || hasPreferredFix(finding);
+  if (finding.code === 'language/syntax') return hasPreferredFix(finding) || hasSeveralMeanings(finding);
+  return !isMisplaced || hasPreferredFix(finding);
 }
 
 /** The value of an unknown attribute was not checked. But if no fix makes it fit, another attribute was probably meant. */
 function mayBeInUnknownAttribute(finding: Finding): boolean {
   if (finding.code === 'language/wrong-type') return finding.fixes.length > 0;
+  if (finding.code === 'language/syntax' && hasSeveralMeanings(finding)) return true;
   return isHeldBack(finding) || (isUnreadableText(finding) && hasPreferredFix(finding));
 }
 
 function hasPreferredFix({ fixes }: Finding): boolean {
   return fixes.some(({ preferred }) => preferred);
+}
+
+function hasSeveralMeanings({ fixes }: Finding): boolean {
+  return fixes.length > 1;
 }
 
 function isError({ severity }: Finding): boolean {

@@ -11,9 +11,11 @@ import type { FactTypes, Checked } from './facts/types';
 import type { CollectedFacts } from './incremental/fact-store';
 import type { DeclarationRule, DesignRule, Found, Rule } from './rule';
 import { withIntendedFixes } from './intended/fixes';
+import { withOtherMeanings } from './intended/further-words';
 import { checksFor, namedFacts, type ApplicableChecks, type NamedFact } from './rule-index';
 import { allRules } from './rules';
 import { spellingHints } from './spelling';
+import { withTriedFixes } from './tried-fixes';
 import { withoutUnfoundedAdvice } from './unreadable-values';
 
 /** Number of declarations in a slice of a check; takes a few milliseconds. */
@@ -173,7 +175,8 @@ export function listFindings(
     const isFirst = rule.oncePerPlace === true ? oncePerPlace() : undefined;
     for (const one of found) if (isFirst?.(one.place) ?? true) list.push(one);
   }
-  const findings = withIntendedFixes(design.cluster, withoutUnfoundedAdvice(list));
+  const withFixes = withIntendedFixes(design.cluster, withoutUnfoundedAdvice(list));
+  const findings = withTriedFixes(design.cluster, withOtherMeanings(design.cluster, withFixes));
   return [...findings, ...design.documents.flatMap((document) => spellingHints(document))];
 }
 

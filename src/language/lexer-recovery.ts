@@ -2,7 +2,7 @@
 
 import type { Problem } from './declaration';
 import { joinedDuration } from './schema/units';
-import { isBareName, isNumber, matchAt, writeString, type Token, type TokenKind } from './tokens';
+import { endOf, isBareName, isNumber, matchAt, writeString, type Token, type TokenKind } from './tokens';
 
 /** Adds a token. `begins`: whether it begins a line, if this cannot be derived from the text before it. */
 export type PushToken = (kind: TokenKind, start: number, end: number, value: string, begins?: boolean) => void;
@@ -11,8 +11,11 @@ export type ReportProblem = (message: string, start: number, end: number, fix?: 
 const badRun = /[^\s{}[\]()=,;"#]+/y;
 /** A string in other quotation marks, as used by word processors, web pages and other languages. */
 const otherQuotes = /['‘’‚][^'‘’"\r\n]*['‘’]|[“”„«»][^“”«»"\r\n]*[“”«»"]/y;
-/** A Windows path without quotes. Its folders and file can contain spaces. */
-const pathWithSpaces = /(?:[A-Za-z]:|\\)\\(?:[^\s{}[\]=,;"#]| (?=[^\s{}[\]=,;"#]*(?:\\|\.[A-Za-z]{2,5}(?![^\s]))))+/y;
+/** A Windows path without quotes, up to its first space. */
+const startOfPath = /(?:[A-Za-z]:|\\)\\[^\s{}[\]=,;"#]*/y;
+/** A space and a word that can continue a path. It is not another path, a comment or the name of an attribute. */
+const wordInPath = / (?![A-Za-z]:|\\\\|\/[/*])[^\s{}[\]=,;"#]+(?![^\s{}[\],;"#]| *=)/y;
+export const fileExtension = /\.[A-Za-z]{2,5}$/;
 /** `!SQL` or `!=`. It has no fix, because leaving it out would reverse the meaning. */
 const negation = /!+[\p{L}\p{N}="$(]/uy;
 /** Marks around words in PowerShell, YAML and templates: `$true`, `<name>`, `-Name`. */
@@ -35,6 +38,21 @@ export function wordBefore(at: number, tokens: readonly Token[]): Token | undefi
   return last?.end === at && (last.kind === 'name' || last.kind === 'number') ? last : undefined;
 }
 
+/** Returns the path at an offset, up to its last word with a backslash or an extension. The parser decides about further words. */
+function pathAt(text: string, start: number): string {
+  let at = endOf(startOfPath, text, start);
+  let end = at;
+  if (end === start) return '';
+  for (let word = matchAt(wordInPath, text, at); word !== ''; word = matchAt(wordInPath, text, at)) {
+    const followsFile = at === end && fileExtension.test(text.slice(start, end));
+    const continuesName = word.includes('\\') || fileExtension.test(word);
+    if (followsFile && !continuesName) break;
+    at += word.length;
+    if (continuesName) end = at;
+  }
+  return text.slice(start, end);
+}
+
 /** Reads text that is not a token of the language, as what the user probably meant. Returns the offset after it. */
 export function lexInvalid(text: string, at: number, tokens: Token[], push: PushToken, report: ReportProblem): number {
   const character = text.charAt(at);
@@ -50,14 +68,14 @@ export function lexInvalid(text: string, at: number, tokens: Token[], push: Push
   if (bad === ':' && prefix?.text.length !== 1 && lexColon(at, tokens, push, report)) return end;
   if (prefix) {
     tokens.pop();
-    const word = matchAt(pathWithSpaces, text, prefix.start) || text.slice(prefix.start, end);
+    const word = pathAt(text, prefix.start) || text.slice(prefix.start, end);
     lexUnquoted(word, prefix.start, push, report, prefix.startsLine);
     return prefix.start + word.length;
   }
   const string = matchAt(otherQuotes, text, at);
   if (string !== '') return lexOtherQuotes(string, at, push, report);
   if (/[\p{L}\p{N}]/u.test(bad) && !/^['‘’‚“”„«»]/.test(bad)) {
-    const word = matchAt(pathWithSpaces, text, at) || bad;
+    const word = pathAt(text, at) || bad;
     lexUnquoted(word, at, push, report);
     return at + word.length;
   }

@@ -28,9 +28,13 @@ export function isCompleteShare(text: string): boolean {
   return /^\\\\[^\\]+\\[^\\]/.test(text);
 }
 
+/** Words for a witness that does not exist, or not yet. */
+const noWitness =
+  /^(?:no|none|no witness|null|false|off|disabled|not (?:yet|set|configured)|tb[acd]|to ?do|to be \w+|fixme|unknown|undecided|pending|planned|later|placeholder|x+|[-?.]*)$/i;
+
 /** Checks whether a text can be meant as a cloud witness: it is neither a path nor a word for having no witness. */
 function mayMeanAccount(text: string): boolean {
-  return !/^(?:no|none|no witness|-)?$|[\\/:]/i.test(text);
+  return !noWitness.test(text) && !/[\\/:]/.test(text);
 }
 
 /** Checks whether a text can be the name of a storage account in Azure. */

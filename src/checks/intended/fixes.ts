@@ -18,6 +18,7 @@ import {
   suggestBlock,
   suggestRoleSetting,
 } from '../../model/bind/suggestions';
+import { noFigure } from '../../model/bind/windows-units';
 import type { Cluster } from '../../model/cluster';
 import {
   attributeIn,
@@ -45,7 +46,7 @@ import { namesOtherKind, quoteDeclaredName, splitNames } from './references';
 import { labelFixes, otherMeanings, rewrittenAttribute, unknownBlockFixes } from './rewrites';
 import { asWitness, keepingWitnessKind, withoutWitnessKind, witnessNameFixes } from './witness';
 
-function nestingAt({ declaration, span }: Place): Nesting | undefined {
+export function nestingAt({ declaration, span }: Place): Nesting | undefined {
   let nesting: Nesting | undefined;
   for (let items: readonly Item[] = declaration.blocks; ;) {
     const block = items.findLast((item) => item.kind === 'block' && spanTouches(item.span, span.start));
@@ -134,7 +135,8 @@ function headerFixes(cluster: Cluster, nesting: Nesting, { code, place, fixes }:
 function removeDefaultValue(at: BlockAt, { name, value }: Attribute): readonly Fix[] {
   const word = value?.kind === 'name' ? value.text.toLowerCase() : '';
   const isDhcp = name.text === 'address' && word === 'dhcp';
-  if (!isDhcp && !/^(?:default|auto|automatic|dynamic|null)$/.test(word)) return [];
+  const isNotSet = value?.kind === 'number' && value.value === noFigure;
+  if (!isDhcp && !isNotSet && !/^(?:default|auto|automatic|dynamic|null)$/.test(word)) return [];
   return removeValues(at, [name.text]).map((fix) => ({ ...fix, preferred: isDhcp }));
 }
 

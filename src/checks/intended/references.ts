@@ -3,7 +3,7 @@
 import type { Fix, Place } from '../../language/declaration';
 import { blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema, Referring } from '../../language/schema/types';
-import { isBareList } from '../../language/spelling/values';
+import { isBareList, itemsInText } from '../../language/spelling/values';
 import { isNumber, writeName } from '../../language/tokens';
 import type { Attribute, ListValue, Value } from '../../language/tree';
 import { namespacesOfAttribute } from '../../model/bind/report';
@@ -21,7 +21,7 @@ function intendedSchema({ block }: BlockAt, { name }: Attribute): AttributeSchem
 }
 
 /** The nodes of a guest cluster are virtual machines. */
-function canReferTo(cluster: Cluster, schema: Referring, name: string): boolean {
+export function canReferTo(cluster: Cluster, schema: Referring, name: string): boolean {
   const key = name.toLowerCase();
   if (schema.to === 'node' && cluster.virtualMachines.get(key)) return true;
   return namespacesOfAttribute(schema).some((kind) => firstNamed(cluster, kind, key));
@@ -31,13 +31,15 @@ function onlyBareItem(list: ListValue): Value | undefined {
   return isBareList(list) && list.items.length === 1 ? list.items[0] : undefined;
 }
 
-/** `N1 N2` is a list, unless it is one name with a space. */
+/** `N1 N2` and `"N1; N2"` are lists, unless they are one name. */
 export function splitNames(cluster: Cluster, at: BlockAt, attribute: Attribute): readonly Fix[] {
   const value = attribute.value?.kind === 'list' ? onlyBareItem(attribute.value) : attribute.value;
-  if (value?.kind !== 'string' || !value.text.includes(' ')) return [];
+  if (value?.kind !== 'string' || !/[ ,;]/.test(value.text)) return [];
   const schema = intendedSchema(at, attribute);
   if (schema?.type !== 'references' || canReferTo(cluster, schema, value.text)) return [];
-  const names = value.text.trim().split(/[ ,]+/);
+  const names = itemsInText(value.text.trim()).flatMap((item) =>
+    canReferTo(cluster, schema, item) ? item : item.split(/ +/),
+  );
   const declared = names.filter((name) => canReferTo(cluster, schema, name));
   if (declared.length === 0) return [];
   const fix = replaceValue({ declaration: at.declaration, span: value.span }, `[${names.map(writeName).join(', ')}]`);

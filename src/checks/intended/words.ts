@@ -4,7 +4,7 @@ import { lex } from '../../language/lexer';
 import { hasNegation } from '../../language/lexer-recovery';
 import { waitWords } from '../../language/parser/statements';
 import { actionForms, expectedStates, subjectKinds, wordingsOf } from '../../language/schema/actions';
-import { joinedDuration, millisecondsOf, unitForSpelling } from '../../language/schema/units';
+import { joinedDuration, likelyUnit, millisecondsOf } from '../../language/schema/units';
 import { writeName, type Token } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { namespaces, type Namespace } from '../../model/kinds';
@@ -90,18 +90,11 @@ export interface LooseLine {
   readonly withoutTimes: string;
 }
 
-/** Returns the unit of time for a word such as `m`, `min` or `hrs`. */
-export function timeUnitOf(word: string): string | undefined {
-  if (millisecondsOf(word) !== undefined) return word.toLowerCase();
-  const unit = unitForSpelling(word);
-  return unit !== undefined && millisecondsOf(unit) !== undefined ? unit : undefined;
-}
-
 /** Reads `5m`, `5min` or `5 minutes`. Undefined if the unit is unknown; only 0 needs none. */
 function readTime(number: Token, next: Token | undefined): (Omit<Time, 'after'> & { length: number }) | undefined {
   const [, digits, own = ''] = /^([0-9.]+)(.*)$/.exec(number.text) ?? [];
-  const apart = own === '' && next?.kind === 'name' ? timeUnitOf(next.text) : undefined;
-  const unit = apart ?? (own === '' && Number(digits) === 0 ? 's' : timeUnitOf(own));
+  const apart = own === '' && next?.kind === 'name' ? likelyUnit('duration', next.text) : undefined;
+  const unit = apart ?? (own === '' && Number(digits) === 0 ? 's' : likelyUnit('duration', own));
   const ms = Math.round(Number(digits) * (millisecondsOf(unit ?? '') ?? NaN));
   return Number.isSafeInteger(ms) ? { ms, text: `${digits}${unit}`, length: apart === undefined ? 1 : 2 } : undefined;
 }

@@ -2,7 +2,7 @@
 
 import type { Comment } from '../declaration';
 import { lex } from '../lexer';
-import { durationUnits, sizeUnits, speedUnits } from '../schema/units';
+import { durationUnits, hasMeaningfulCase, sizeUnits, speedUnits } from '../schema/units';
 import type { TokenKind } from '../tokens';
 
 /** A token or a comment. The formatter moves it but never removes it. */
@@ -26,7 +26,9 @@ const units = new Map(
 
 /** Returns a number with its unit in the usual case: `32gb` becomes `32GB`. */
 function canonicalNumber(text: string): string {
-  return text.replace(/[A-Za-z]+$/, (unit) => units.get(unit.toLowerCase()) ?? unit);
+  return text.replace(/[A-Za-z]+$/, (unit) =>
+    hasMeaningfulCase(unit) ? unit : (units.get(unit.toLowerCase()) ?? unit),
+  );
 }
 
 /** Whether a piece is a comment. */

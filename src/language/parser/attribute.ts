@@ -9,7 +9,7 @@ import { writeName, writeString, type Token } from '../tokens';
 import type { Attribute, Value, Word } from '../tree';
 import { isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
 import { parseForeignList, startsNext, type Takes } from './foreign-list';
-import { parsePhrase } from './phrase';
+import { parsePhrase, reportPathWithWords } from './phrase';
 import { parseParts } from './quantity';
 import { beginsRespelledItem, respelledAttribute } from './spelling';
 import { isOperator, parseValue, startsItem } from './values';
@@ -67,8 +67,9 @@ function parseAfterName(
   const schema = schemaOf(parent, name.text);
   const type = schema?.type;
   const takes = type === undefined ? undefined : (several[type] ?? 'single');
+  const path = parsePathWithWords(cursor, parent);
   const written =
-    isEmpty || (type === 'dependency' && skipListWithOr(cursor))
+    path || isEmpty || (type === 'dependency' && skipListWithOr(cursor))
       ? undefined
       : (parseQuantity(cursor, type) ??
         parseForeignList(cursor, parent, takes) ??
@@ -81,7 +82,7 @@ function parseAfterName(
     cursor.respell(replacement);
   }
   if (written && !schema) acceptAnySpelling(cursor, name.text, written);
-  const value = standard?.value ?? written;
+  const value = path ?? standard?.value ?? written;
   if (isEmpty) cursor.report(`Expected a value after '${name.text} ='.`, span);
   else if (value !== undefined && (isNameWrong || isSignWrong)) {
     const meant = `${name.text}${keyWord ? ` ${writeName(keyWord.text)}` : ''} =`;
@@ -129,6 +130,15 @@ function schemaOf(parent: string | undefined, name: string): AttributeSchema | u
 
 function typeOf(parent: string | undefined, name: string): string | undefined {
   return schemaOf(parent, name)?.type;
+}
+
+function parsePathWithWords(cursor: Cursor, parent: string | undefined): Value | undefined {
+  const first = cursor.peek();
+  const length = onSameLine(first) ? reportPathWithWords(cursor, parent, 0) : undefined;
+  if (length === undefined) return undefined;
+  cursor.skip(length);
+  const span = { start: first.start, end: cursor.lastEnd() };
+  return { kind: 'string', span, text: cursor.text.slice(span.start, span.end) };
 }
 
 /** A text is only reported later if the attribute takes a number, or is unknown. */
@@ -187,7 +197,9 @@ function withFurtherWords(
   const problem = isWitness
     ? 'is not one name. Leave out the kind of the witness, and put a name with spaces in quotation marks.'
     : containsSpaces;
-  reportMissingQuotes(cursor, span, `${problem}${takesNames ? ' Several names are written as [A, B].' : ''}`);
+  // A list of texts is reported when it is converted, with both meanings.
+  if (typeOf(parent, name) !== 'strings')
+    reportMissingQuotes(cursor, span, `${problem}${takesNames ? ' Several names are written as [A, B].' : ''}`);
   return { kind: 'string', span, text: cursor.text.slice(span.start, span.end) };
 }
 

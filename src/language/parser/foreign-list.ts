@@ -5,6 +5,8 @@ import { coveringSpan } from '../span';
 import { mayContinueInComment, writeName, writeString, type Token } from '../tokens';
 import type { Value } from '../tree';
 import { isSign, isWord, onSameLine, spanOf, type Cursor } from './cursor';
+import { belongsIn } from './header';
+import { beginsRespelledItem } from './spelling';
 
 /** The brackets of lists in other languages. */
 const closers: Readonly<Partial<Record<Token['kind'], Token['kind']>>> = { '(': ')', '{': '}' };
@@ -63,6 +65,25 @@ function bare(cursor: Cursor, canWrap: boolean, parent?: string): Found | undefi
   return items.length > 1 ? { length: items.length * 2 - 1, items } : undefined;
 }
 
+/** Finds `A; B` or `A + B`. A word that can begin an attribute or a block ends the list. */
+function withOtherSeparators(cursor: Cursor, parent: string | undefined): Found | undefined {
+  if (!isWord(cursor.peek()) || !onSameLine(cursor.peek())) return undefined;
+  const beginsItem = (at: number): boolean =>
+    isSign(cursor.peek(at + 1)) || belongsIn(parent, cursor.peek(at).text) || beginsRespelledItem(cursor, parent, at);
+  const isSeparator = (token: Token): boolean => onSameLine(token) && !isWord(token) && /^[,;&+/|]$/.test(token.text);
+  const items = [cursor.peek()];
+  let hasOtherSeparator = false;
+  for (let at = 2; isSeparator(cursor.peek(at - 1)); at += 2) {
+    const [item, next] = [cursor.peek(at), cursor.peek(at + 1)];
+    if (!isWord(item) || !onSameLine(item) || beginsItem(at)) break;
+    const endsItem = !onSameLine(next) || next.kind === '}' || isSeparator(next) || beginsItem(at + 1);
+    if (!endsItem) break;
+    hasOtherSeparator ||= cursor.peek(at - 1).kind !== ',';
+    items.push(item);
+  }
+  return hasOtherSeparator ? { length: items.length * 2 - 1, items } : undefined;
+}
+
 /** Finds a list with `-` at the start of each line, as in YAML. */
 function dashed(cursor: Cursor): Found | undefined {
   const items: Token[] = [];
@@ -112,16 +133,17 @@ export function parseForeignList(
   parent: string | undefined,
   takes: Takes | undefined,
 ): Value | undefined {
+  const separated = takes === 'list' ? withOtherSeparators(cursor, parent) : undefined;
   // Nearly all values are one word or number on the line of the `=`.
   const next = cursor.peek();
-  if ((isWord(next) || next.kind === 'number') && next.text !== '@' && onSameLine(next) && cursor.peek(1).kind !== ',')
-    return undefined;
+  const isOneToken = (isWord(next) || next.kind === 'number') && next.text !== '@' && cursor.peek(1).kind !== ',';
+  if (!separated && isOneToken && onSameLine(next)) return undefined;
   const withoutBrackets = bare(
     cursor,
     takes === 'list' || takes === 'expression',
     takes === 'list' ? parent : undefined,
   );
-  const found = withoutBrackets ?? bracketed(cursor) ?? dashed(cursor);
+  const found = separated ?? withoutBrackets ?? bracketed(cursor) ?? dashed(cursor);
   if (!found) return undefined;
   const before = cursor.lastEnd();
   const first = cursor.peek();
@@ -130,7 +152,7 @@ export function parseForeignList(
   const span = coveringSpan(spanOf(first), spanOf(last));
   const values = found.items.map(valueOf);
   const isEndClear = last.kind === 'string' || !mayContinueInComment(cursor.text, span.end);
-  if (withoutBrackets && isEndClear && (takes === 'list' || takes === undefined))
+  if (found === withoutBrackets && isEndClear && (takes === 'list' || takes === undefined))
     return { kind: 'list', span, items: values };
   const items = found.items.map(({ kind, text }) => (kind === 'string' ? writeString(text) : writeName(text)));
   const meant = takes === 'expression' ? items.join(' and ') : `[${items.join(', ')}]`;
@@ -139,8 +161,8 @@ export function parseForeignList(
   const fix = first.startsLine
     ? { span: { start: before, end: span.end }, newText: ` ${meant}` }
     : { span, newText: meant };
-  // The commas in a dependency can also mean `or`.
-  const isGuess = takes === 'expression';
+  // The commas in a dependency can also mean `or`, and `R & D` can be one name.
+  const isGuess = takes === 'expression' || (separated !== undefined && /[&+/|]/.test(written));
   cursor.replaceReports(span);
   if (takes === 'single') cursor.report(`Expected one value, found '${written}'.`, span);
   else

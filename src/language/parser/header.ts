@@ -4,6 +4,7 @@ import { areSiblingNames } from '../../util/text';
 import { attributeSchema, blockSchema, mayContain } from '../schema/schema';
 import { knownUnit } from '../schema/units';
 import { coveringSpan, type Span } from '../span';
+import { attributeVocabulary, blockVocabulary, spellingKey } from '../spelling/vocabulary';
 import { isNumber, writeName, type Token } from '../tokens';
 import type { Word } from '../tree';
 import { indentationAt, isSign, isWord, onSameLine, spanOf, type Cursor } from './cursor';
@@ -77,6 +78,8 @@ function isUsual(cursor: Cursor, parent: string | undefined): boolean {
   const second = cursor.peek(1);
   const third = cursor.peek(2);
   if (!onSameLine(second) || second.kind === '{') return true;
+  const isReported = cursor.problems.at(-1)?.span.start === second.start;
+  if (isReported) return true;
   if (endsWithColon(second, first.text, cursor.text)) return false;
   if (second.kind === 'string' && namesInRange(cursor.text.slice(second.start, second.end)).length > 0) return false;
   return (isWord(second) || second.kind === 'number') && (third.kind === '{' || !onSameLine(third));
@@ -198,6 +201,17 @@ function hasValueInName(words: readonly Part[]): boolean {
   return hasQuantity || (words.length > 1 && words.some(({ quoted }) => quoted));
 }
 
+/** Checks for `HV1 NodeWeight 0`, whose last words can be an attribute and its value. */
+function hasSettingInName(words: readonly Part[], keyword: string): boolean {
+  return words.slice(1, -1).some(({ text }) => attributeVocabulary(keyword).has(spellingKey(text)));
+}
+
+/** Checks for `DR Site South`, which can be one name, or a name and another block. */
+function hasKeywordInName(words: readonly Part[]): boolean {
+  const isKeyword = ({ text }: Part): boolean => blockVocabulary(undefined).has(spellingKey(text));
+  return words.every(({ quoted }) => !quoted) && words.slice(1).some(isKeyword);
+}
+
 /** Parses the next tokens as a header of another language; undefined if they are not. */
 export function foreignHeader(cursor: Cursor, parent: string | undefined): ForeignHeader | undefined {
   if (isUsual(cursor, parent)) return undefined;
@@ -222,7 +236,9 @@ export function foreignHeader(cursor: Cursor, parent: string | undefined): Forei
   if (!(isBlock(kind.text) || isList || (hasBrace && (parent === undefined || names.length === 0)))) return undefined;
   const body = hasBrace ? 'braces' : hasBody(cursor, parent, tokens) ? 'indented' : 'none';
   const isOneName = (parts: readonly Part[]): boolean => parts.length === 1 && !isNumber(joinedText(parts));
-  if (body === 'none' && ![names, ...furtherNames].every(isOneName)) return undefined;
+  const mayBeTwoBlocks =
+    body === 'none' && parent === undefined && furtherNames.length === 0 && hasKeywordInName(names);
+  if (body === 'none' && !mayBeTwoBlocks && ![names, ...furtherNames].every(isOneName)) return undefined;
 
   const keyword = isBlock(kind.text) ? kind.text.toLowerCase() : kind.text;
   const [name, ...others] = names;
@@ -242,6 +258,8 @@ export function foreignHeader(cursor: Cursor, parent: string | undefined): Forei
   const [from, to] = [wrong[0], wrong.at(-1)];
   if (!from || !to) return undefined;
   const written = isNameRight ? cursor.text.slice(name.span.start, name.span.end) : label && writeName(label.text);
+  const dropsWord = isSecondKind && !declaringWord.test(first?.text ?? '');
+  const hasFactInName = [names, ...furtherNames].some((one) => hasValueInName(one) || hasSettingInName(one, keyword));
   return {
     keyword: { span: kind.span, text: keyword, quoted: false },
     label,
@@ -250,7 +268,7 @@ export function foreignHeader(cursor: Cursor, parent: string | undefined): Forei
     span: { start: cursor.peek().start, end: last.end },
     wrong: { start: from.start, end: to.end },
     meant: [keyword, ...(written === undefined ? [] : [written]), ...(body === 'none' ? [] : ['{'])].join(' '),
-    isGuess: (isSecondKind && !declaringWord.test(first?.text ?? '')) || [names, ...furtherNames].some(hasValueInName),
+    isGuess: dropsWord || mayBeTwoBlocks || hasFactInName,
     body,
     closer: closers[last.kind],
   };

@@ -3,7 +3,7 @@
 import { trimmedToLength } from '../../util/arrays';
 import type { Problem, Replacement } from '../declaration';
 import { attributeSchema, blockSchema, keyedAttributes, mayContain } from '../schema/schema';
-import { isNameWithDigit } from '../schema/units';
+import { isNameWithDigit, quantityWithSeparator } from '../schema/units';
 import { coveringSpan, endOfLine, startOfLine, type Span } from '../span';
 import { readUnquoted } from '../spelling/values';
 import { writeString, type Token } from '../tokens';
@@ -12,6 +12,7 @@ import { parseAttribute, parseRespelledAttribute, parseWithoutEquals } from './a
 import { describeToken, indentationAt, isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
 import { skipBareNames } from './foreign-list';
 import { belongsIn, foreignHeader, type ForeignHeader } from './header';
+import { reportPathWithWords } from './phrase';
 import { sizeAfterLabel, type SizeAfterLabel } from './quantity';
 import { respelledKeyword } from './spelling';
 import { parseStatement, skipMisplacedStatement, startsStatement } from './statements';
@@ -84,10 +85,9 @@ function respellHeader(cursor: Cursor, parent: string | undefined): void {
     cursor.replaceTokens(0, keyword.length, { ...cursor.peek(), end: keyword.span.end, text: keyword.text });
     cursor.respell({ span: keyword.span, newText: keyword.text });
   }
+  const isReadable = isUnquotedPath(cursor, parent) && !joinPathWithWords(cursor, parent);
   const label = cursor.peek(1);
-  const path = isUnquotedPath(cursor, parent)
-    ? readUnquoted(cursor.text, { ...wordOfToken(label), kind: 'string' })
-    : undefined;
+  const path = isReadable ? readUnquoted(cursor.text, { ...wordOfToken(label), kind: 'string' }) : undefined;
   if (path) {
     cursor.replaceReports(path.span);
     cursor.respell({ span: path.span, newText: writeString(path.text) });
@@ -95,6 +95,16 @@ function respellHeader(cursor: Cursor, parent: string | undefined): void {
   if (!keyword && !path) return;
   const last = isWord(label) && onSameLine(label) ? label : cursor.peek();
   cursor.endStatement({ start: cursor.peek().start, end: last.end });
+}
+
+/** Makes one token of a label such as `C:\SQL Data`. Returns whether the path has such further words. */
+function joinPathWithWords(cursor: Cursor, parent: string | undefined): boolean {
+  const length = reportPathWithWords(cursor, parent, 1);
+  if (length === undefined) return false;
+  const path = cursor.peek(1);
+  const { end } = cursor.peek(length);
+  cursor.replaceTokens(1, length, { ...path, end, text: cursor.text.slice(path.start, end) });
+  return true;
 }
 
 function isUnquotedPath(cursor: Cursor, parent: string | undefined): boolean {
@@ -263,7 +273,7 @@ function parseWithSize(cursor: Cursor, around: Surroundings, { attribute, text, 
     title: `Write ${statement}`,
     span,
     newText: ` { ${statement} ${open ? '' : '}'}`,
-    isGuess: attribute === 'memory' && keyword.text !== 'node',
+    isGuess: (attribute === 'memory' && keyword.text !== 'node') || quantityWithSeparator.test(text),
   };
   cursor.report(`Write the size inside the block: { ${statement} }.`, wrong, isTaken || hasComment ? undefined : fix);
   return block;

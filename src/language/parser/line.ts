@@ -1,6 +1,6 @@
 /** Reads the words of one scenario statement. */
 
-import { durationUnits, isNameWithDigit, unitForSpelling, millisecondsOf } from '../schema/units';
+import { durationUnits, isNameWithDigit, likelyUnit, millisecondsOf } from '../schema/units';
 import { readQuantity } from '../spelling/values';
 import type { Token } from '../tokens';
 import type { NumberValue, Word } from '../tree';
@@ -131,9 +131,9 @@ function isTime({ value, unit }: NumberValue): boolean {
 
 function rejectTime(line: ParsedLine, { value, unit, text, span }: NumberValue): undefined {
   const why = whyNoTime(value, unit);
-  const meant = unitForSpelling(unit ?? '');
+  const meant = likelyUnit('duration', unit ?? '');
   const time = `${value}${meant ?? ''}`;
-  const isMeant = value >= 0 && millisecondsOf(meant ?? '') !== undefined && millisecondsOf(unit ?? '') === undefined;
+  const isMeant = value >= 0 && meant !== undefined && millisecondsOf(unit ?? '') === undefined;
   const fix = isMeant ? { title: `Change to ${time}`, span, newText: time } : undefined;
   line.report(`'${text}' is not a valid duration: ${why}. Use a value such as 30s.`, span, fix, 'language/wrong-type');
   line.failed = true;

@@ -1,13 +1,15 @@
 /** Reads a value of several words without quotation marks, so that no word of it is taken for an attribute or a block. */
 
+import { fileExtension } from '../lexer-recovery';
 import { isBlockName, mayContain } from '../schema/schema';
 import { knownUnit } from '../schema/units';
-import type { Token } from '../tokens';
+import { attributeVocabulary, booleanVocabulary, spellingKey } from '../spelling/vocabulary';
+import { writeString, type Token } from '../tokens';
 import type { Value } from '../tree';
 import { isSign, isWord, onSameLine, type Cursor } from './cursor';
 import { belongsIn } from './header';
 import { beginsRespelledItem } from './spelling';
-import { isOperator } from './values';
+import { isOperator, numberOfToken } from './values';
 
 type Phrase = Extract<Value, { kind: 'name' | 'string' }>;
 
@@ -37,14 +39,62 @@ function beginsItem(cursor: Cursor, parent: string | undefined, at: number): boo
   return hasLabel || belongsIn(parent, text) || (isBlockName(text) && /^[A-Z]/.test(next.text));
 }
 
-function wordsAhead(cursor: Cursor, parent: string | undefined): readonly Token[] {
-  const words = [cursor.peek()];
-  while (followsOneSpace(cursor, words.length)) {
-    const token = cursor.peek(words.length);
-    if (!isPlainWord(cursor, token) || beginsItem(cursor, parent, words.length)) break;
-    words.push(token);
+/** Returns the number of tokens in a word, in `& word` or in `(some words)` at a distance; 0 for anything else. */
+function lengthOfWord(cursor: Cursor, at: number): number {
+  const token = cursor.peek(at);
+  if (isPlainWord(cursor, token)) return 1;
+  if (token.kind === 'bad' && /^[&+-]$/.test(token.text)) return isPlainWord(cursor, cursor.peek(at + 1)) ? 2 : 0;
+  if (token.kind !== '(') return 0;
+  let end = at + 1;
+  while (isPlainWord(cursor, cursor.peek(end))) end += 1;
+  return cursor.peek(end).kind === ')' ? end + 1 - at : 0;
+}
+
+/** `isFreeText`: it can contain signs and parentheses. */
+function wordsAhead(cursor: Cursor, parent: string | undefined, isFreeText: boolean): readonly Token[] {
+  let count = 1;
+  while (followsOneSpace(cursor, count)) {
+    const length = lengthOfWord(cursor, count);
+    if (length === 0 || (length > 1 && !isFreeText) || beginsItem(cursor, parent, count)) break;
+    count += length;
   }
-  return words;
+  return Array.from({ length: count }, (_, at) => cursor.peek(at));
+}
+
+/** Checks whether the word at a distance is a statement or a size, and not a part of the path before it. */
+function endsPath(cursor: Cursor, parent: string | undefined, at: number): boolean {
+  const token = cursor.peek(at);
+  const next = cursor.peek(at + 1);
+  if (token.kind === 'number') return knownUnit(numberOfToken(token).unit ?? next.text) !== undefined;
+  if (mayContain(parent, token.text) || beginsRespelledItem(cursor, parent, at)) return true;
+  if (!onSameLine(next)) return false;
+  if (isSign(next) && next.text !== '-') return true;
+  const attribute = attributeVocabulary(parent).get(spellingKey(token.text));
+  const hasValue = isWord(next) || next.kind === 'number' || next.kind === '[';
+  return attribute !== undefined && attribute !== 'witness' && hasValue;
+}
+
+/**
+ * Joins a path without quotation marks and the words that end its last folder, as in `\\FILES\Cluster Witness$`, and
+ * reports it. `at`: the distance of the path. Returns the number of its tokens, if it has further words.
+ */
+export function reportPathWithWords(cursor: Cursor, parent: string | undefined, at: number): number | undefined {
+  const path = cursor.peek(at);
+  if (path.kind !== 'string' || isQuoted(cursor, path) || !/^(?:[a-z]:|\\)\\/i.test(path.text)) return undefined;
+  if (fileExtension.test(path.text)) return undefined;
+  let end = at + 1;
+  while (followsOneSpace(cursor, end) && lengthOfWord(cursor, end) > 0 && !endsPath(cursor, parent, end))
+    end += lengthOfWord(cursor, end);
+  if (end === at + 1) return undefined;
+  const last = cursor.peek(end - 1);
+  const span = { start: path.start, end: last.end };
+  const text = cursor.text.slice(span.start, span.end);
+  // In `\\FILES\Witness Drain 0`, the last words can be a setting.
+  const isGuess = end > at + 2 && (last.text === '0' || booleanVocabulary().has(last.text.toLowerCase()));
+  cursor.replaceReports(span);
+  const fix = { title: 'Add quotation marks', span, newText: writeString(text), isGuess };
+  cursor.report(`'${text}' needs quotation marks, because it contains spaces.`, span, fix);
+  return end - at;
 }
 
 /** The value of an unknown attribute can also be a quantity, an expression or several names, which are read elsewhere. */
@@ -60,10 +110,11 @@ function isProse([first, second, ...others]: readonly Token[]): boolean {
  */
 export function parsePhrase(cursor: Cursor, parent: string | undefined, type: string | undefined): Phrase | undefined {
   const first = cursor.peek();
-  const takesWords = type === 'keyword' || type === 'boolean' || (type === 'string' && first.kind === 'name');
+  const takesWords =
+    type === 'keyword' || type === 'boolean' || (type === 'string' && /^[\p{L}_][^:]*$/u.test(first.text));
   if (!(takesWords || type === undefined) || !followsOneSpace(cursor, 1) || !isPlainWord(cursor, first))
     return undefined;
-  const words = wordsAhead(cursor, parent);
+  const words = wordsAhead(cursor, parent, type === 'string');
   if (takesWords ? words.length === 1 : !isProse(words)) return undefined;
   cursor.skip(words.length);
   const span = { start: first.start, end: cursor.lastEnd() };

@@ -13,8 +13,8 @@ const withForeignUnit =
 
 const timeSpan = /\( *New-TimeSpan\b[\w .$-]*\)|New-TimeSpan(?: +-[a-z]+ +[\w.$]+)+/iy;
 
-/** The lexer reads these as one word: `8-32`, `8GB..32GB`, `x2`. */
-const figures = /^(?:x\d+|[+/×]\d\w*|\d+[a-z]*(?:(?:[-–+/]|\.\.)\d+[a-z]*)+)$/i;
+/** The lexer reads these as one word: `8-32`, `8GB..32GB`, `x2`, `1.048.576`. */
+const figures = /^(?:x\d+|[+/×]\d\w*|\d{1,3}(?:\.\d{3}){2}[a-z]*|\d+[a-z]*(?:(?:[-–+/]|\.\.)\d+[a-z]*)+)$/i;
 
 const joint = /^(?:and|or|to|in|per|plus|x|[-–+*×/,]|\.{2,3})$/i;
 

@@ -222,7 +222,14 @@ function parseList(cursor: Cursor, depth: number): Value | undefined {
 function parseSeparator(cursor: Cursor): void {
   const token = cursor.peek();
   if (token.kind === ',') cursor.next();
-  else if (startsValue(token) && !(token.startsLine && startsItem(cursor))) {
+  else if (token.kind === ';' && isLastOfItem(cursor, 1)) {
+    const span = spanOf(cursor.next());
+    cursor.report("Separate the items of a list with ',', not ';'.", span, {
+      title: "Change to ','",
+      span,
+      newText: ',',
+    });
+  } else if (startsValue(token) && !(token.startsLine && startsItem(cursor))) {
     const at = cursor.lastEnd();
     cursor.report(`Expected ',' before ${describeToken(token)}.`, spanOf(token), {
       title: "Insert the missing ','",
@@ -230,6 +237,11 @@ function parseSeparator(cursor: Cursor): void {
       newText: ',',
     });
   }
+}
+
+/** Checks for a word before a separator or the end of a list. */
+function isLastOfItem(cursor: Cursor, at: number): boolean {
+  return isWord(cursor.peek(at)) && [',', ';', ']'].includes(cursor.peek(at + 1).kind);
 }
 
 function reportOpenList(cursor: Cursor, open: { start: number; end: number }): void {

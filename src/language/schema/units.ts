@@ -6,6 +6,9 @@ export const sizeUnits = { TB: 1024 ** 4, GB: 1024 ** 3, MB: 1024 ** 2, KB: 1024
 /** Units of durations in ms. Largest first. */
 export const durationUnits = { d: 86_400_000, h: 3_600_000, m: 60_000, s: 1000, ms: 1 } as const;
 
+/** For the fixes of a time that can mean months. */
+export const daysInMonth = 30;
+
 /** Units of network speeds in Mbit/s. Largest first. */
 export const speedUnits = { Gbps: 1000, Mbps: 1 } as const;
 
@@ -30,23 +33,64 @@ export function megabitsOf(unit: string): number | undefined {
   return factorOf(speedUnits, unit);
 }
 
-/** Names of the units of time. */
-const durationWords = { d: 'day', h: 'hour', m: 'minute', s: 'second', ms: 'millisecond' } as const;
-
-/** Returns the unit for another spelling: `G` or `GiB`, `min` or `seconds`. undefined for other words. */
-export function unitForSpelling(word: string): string | undefined {
-  const size = /^([kmgt])(?:i?b|(?:ilo|ega|iga|era)bytes?)?$/i.exec(word)?.[1];
-  if (size !== undefined) return `${size.toUpperCase()}B`;
-  if (/^hrs?$/i.test(word)) return 'h';
-  if (/^msecs?$/i.test(word)) return 'ms';
-  const one = word.toLowerCase().replace(/(?<=..)s$/, '');
-  return Object.entries(durationWords).find(([, known]) => one !== '' && known.startsWith(one))?.[0];
+interface UnitWords {
+  /** The words with one meaning, which are read as the unit. */
+  readonly certain: RegExp;
+  /** Further words for which a fix or a form proposes the unit. */
+  readonly likely?: RegExp;
 }
 
-/** Returns a valid unit unchanged, or corrects its spelling; undefined for other words. */
+/** The words for each unit. */
+const unitWords = {
+  size: {
+    KB: { certain: /^(?:k|ki?b|kilobytes?)$/i },
+    MB: { certain: /^(?:m|mi?b|megabytes?)$/i },
+    GB: { certain: /^(?:g|gi?b|gigabytes?)$/i },
+    TB: { certain: /^(?:t|ti?b|terabytes?)$/i },
+  },
+  duration: {
+    ms: { certain: /^(?:ms|msecs?|milliseconds?)$/i, likely: /^(?:mil|milli|millisec)s?$/i },
+    s: { certain: /^(?:s|secs?|seconds?)$/i, likely: /^(?:se|seco|secon)s?$/i },
+    // `M` can mean months.
+    m: { certain: /^(?:m|[Mm]in(?:ute)?s?|MIN(?:UTE)?S?)$/, likely: /^(?:m|(?:mi|min|minu|minut|minute)s?)$/i },
+    h: { certain: /^(?:h|hrs?|hours?)$/i, likely: /^hou?s?$/i },
+    d: { certain: /^(?:d|days?)$/i, likely: /^das?$/i },
+  },
+  // With a capital B, or as `mb/s`, they can mean bytes.
+  speed: {
+    Mbps: { certain: /^(?:[Mm]bps|[Mm][Bb]its?(?:\/s)?|Mb\/s)$/, likely: /^m(?:b(?:ps|e|its?)?(?:\/s(?:ec)?)?)?$/i },
+    Gbps: {
+      certain: /^(?:[Gg]bps|[Gg][Bb]its?(?:\/s)?|Gb\/s|Gb[Ee])$/,
+      likely: /^g(?:b(?:ps|e|its?)?(?:\/s(?:ec)?)?)?$/i,
+    },
+  },
+} as const;
+
+type Dimension = keyof typeof unitWords;
+
+function findUnit(dimension: Dimension, matches: (words: UnitWords) => boolean): string | undefined {
+  return Object.entries<UnitWords>(unitWords[dimension]).find(([, words]) => matches(words))?.[0];
+}
+
+/** Returns the unit that a word with one meaning is read as, such as `m` for `min`. */
+export function standardUnit(dimension: Dimension, word: string): string | undefined {
+  return findUnit(dimension, ({ certain }) => certain.test(word));
+}
+
+/** Returns the unit that a word probably stands for. */
+export function likelyUnit(dimension: Dimension, word: string): string | undefined {
+  return findUnit(dimension, ({ certain, likely }) => certain.test(word) || likely?.test(word) === true);
+}
+
+/** Returns a valid unit unchanged, or corrects the spelling of a size or time; undefined for other words. */
 export function knownUnit(word: string): string | undefined {
   const isUnit = [bytesOf, millisecondsOf, megabitsOf].some((factor) => factor(word) !== undefined);
-  return isUnit ? word : unitForSpelling(word);
+  return isUnit ? word : (likelyUnit('size', word) ?? likelyUnit('duration', word));
+}
+
+/** Checks for a unit whose case can change its meaning: `M` can be months, and `MBps` bytes per second. */
+export function hasMeaningfulCase(unit: string): boolean {
+  return unit === 'M' || /^[mgMG]B[Pp][Ss]$/.test(unit);
 }
 
 function write(units: Readonly<Record<string, number>>, value: number, smallest: string): string {
@@ -83,7 +127,9 @@ function sumOfTimes(text: string): number | undefined {
   let sum = 0;
   let limit = Infinity;
   for (const [, count = '', unit = ''] of parts) {
-    const factor = millisecondsOf(knownUnit(unit) ?? '');
+    const known = knownUnit(unit) ?? '';
+    const factor = millisecondsOf(known);
+    if (sum === 0 && quantityWithSeparator.test(count + known)) return undefined;
     if (factor === undefined || Math.max(1, Number(count)) * factor >= limit) return undefined;
     sum += Math.round(Number(count) * factor);
     limit = factor;
@@ -102,10 +148,27 @@ export function writeSpeed(megabits: number): string {
   return write(speedUnits, megabits, 'Mbps');
 }
 
-/** Returns `1600Mbps` for `200MB/s` or `200 MBps`, as backup products show a rate; undefined for any other text. */
-export function speedOfByteRate(text: string): string | undefined {
-  const [, number, prefix] = /^(\d+(?:\.\d+)?)\s*([MG])B[/p]s$/.exec(text) ?? [];
-  return prefix && `${Number(number) * 8}${prefix}bps`;
+/** Returns the bits in one unit of a rate: 1, 8, or both if the word does not tell. */
+function bitsInUnit(word: string, areBytesUsual: boolean): readonly number[] {
+  if (standardUnit('speed', word) !== undefined || /^[MG]b(?:\/sec)?$/.test(word) || /bit|be$/i.test(word)) return [1];
+  const isPerSecond = word.includes('/');
+  if (/^[MG]B(?:ps|\/s|\/sec)$/.test(word)) return areBytesUsual || isPerSecond ? [8] : [1];
+  return areBytesUsual || isPerSecond || word.endsWith('B') ? [8, 1] : [1];
+}
+
+/**
+ * Returns each speed that a text such as `1 Gbit/s` or `200MBPS` can mean, as a design writes it. Bytes are usual in
+ * backup products, but the `10GBps` of an adapter means bits.
+ */
+export function speedsOf(text: string, areBytesUsual: boolean): readonly string[] {
+  const [, digits = '', word = ''] = /^(\d+(?:\.\d+)?)\s*([a-z/]+)$/i.exec(text) ?? [];
+  const unit = likelyUnit('speed', word);
+  if (unit === undefined) return [];
+  return bitsInUnit(word, areBytesUsual).flatMap((bits) => {
+    if (bits === 1) return digits + unit;
+    const figures = quantityWithSeparator.test(digits + unit) ? [digits.replace('.', ''), digits] : [digits];
+    return figures.map((figure) => `${Number(figure) * bits}${unit}`);
+  });
 }
 
 /** Checks whether a text such as `3PAR` is a name that lacks its quotes, and not a number with a unit. */

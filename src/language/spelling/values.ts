@@ -2,11 +2,11 @@
 
 import type { Replacement } from '../declaration';
 import type { AttributeSchema } from '../schema/types';
-import { bytesOf, megabitsOf, millisecondsOf, quantityWithSeparator } from '../schema/units';
+import { bytesOf, megabitsOf, millisecondsOf, quantityWithSeparator, standardUnit } from '../schema/units';
 import type { Span } from '../span';
 import { endOf, isBareName, mayContinueInComment, writeString } from '../tokens';
 import type { ListValue, NumberValue, Value } from '../tree';
-import { fixedValuesOf, spellingKey, standardUnit, booleanVocabulary, valueVocabulary } from './vocabulary';
+import { fixedValuesOf, spellingKey, booleanVocabulary, valueVocabulary } from './vocabulary';
 
 /** A value as it is read, and what has to change in its text. */
 export interface StandardValue {
@@ -165,11 +165,22 @@ function replacementFor({ kind, span, text }: Scalar): Replacement {
   return { span, newText: kind === 'string' ? writeString(text) : text };
 }
 
-/** Checks whether a value is a list of one item without brackets. `"A, B"` and `A B` can be two. */
+const separatorOfItems = /\s*(?:[,;]\s*(?:and )?|\s(?:and|[&+/|])\s)\s*/i;
+
+/** Returns the items that one text can stand for: `A, B`, `A; B` or `A and B`. */
+export function itemsInText(text: string): readonly string[] {
+  return text.split(separatorOfItems).filter((item) => item !== '');
+}
+
+/**
+ * Checks whether a value is a list of one item without brackets. `"A, B"` and `A B` can be two. So can `"A and B"`,
+ * but a reference is then reported as not declared.
+ */
 function isOnlyItem(schema: AttributeSchema, source: string, value: Value): boolean {
   if (schema.keyed !== undefined || (value.kind !== 'name' && value.kind !== 'string')) return false;
   const separators = source[value.span.start] === '"' ? /[,;]|^$/ : / /;
-  return !separators.test(value.text) && !isAnswer(value);
+  const mayBeSeveral = schema.type === 'strings' && itemsInText(value.text).length > 1;
+  return !separators.test(value.text) && !mayBeSeveral && !isAnswer(value);
 }
 
 function readList(schema: AttributeSchema, source: string, value: Value): StandardValue | undefined {

@@ -209,30 +209,3 @@ export const statementVocabulary = lazy(() => {
   ];
   return vocabularyOf(words, '', otherStatementWords);
 });
-
-const unitSpellings = {
-  size: {
-    KB: /^(?:k|ki?b|kilobytes?)$/i,
-    MB: /^(?:m|mi?b|megabytes?)$/i,
-    GB: /^(?:g|gi?b|gigabytes?)$/i,
-    TB: /^(?:t|ti?b|terabytes?)$/i,
-  },
-  duration: {
-    ms: /^(?:ms|msecs?|milliseconds?)$/i,
-    s: /^(?:s|secs?|seconds?)$/i,
-    // `M` can mean months.
-    m: /^(?:m|[Mm]in(?:ute)?s?|MIN(?:UTE)?S?)$/,
-    h: /^(?:h|hrs?|hours?)$/i,
-    d: /^(?:d|days?)$/i,
-  },
-  // With a capital B, or as `mb/s`, they can mean bytes.
-  speed: {
-    Mbps: /^(?:[Mm]bps|[Mm][Bb]its?(?:\/s)?|Mb\/s)$/,
-    Gbps: /^(?:[Gg]bps|[Gg][Bb]its?(?:\/s)?|Gb\/s|Gb[Ee])$/,
-  },
-} as const;
-
-/** Returns the unit of the language for another spelling, such as `min` or `GiB`. */
-export function standardUnit(type: keyof typeof unitSpellings, word: string): string | undefined {
-  return Object.entries(unitSpellings[type]).find(([, pattern]) => pattern.test(word))?.[0];
-}

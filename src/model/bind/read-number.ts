@@ -5,20 +5,21 @@ import {
   durationUnits,
   joinedDuration,
   sizeUnits,
-  unitForSpelling,
+  likelyUnit,
   megabitsOf,
   millisecondsOf,
   writeDuration,
   writeSize,
   writeSpeed,
-  speedOfByteRate,
+  speedsOf,
 } from '../../language/schema/units';
 import type { Value } from '../../language/tree';
 import { distinct } from '../../util/arrays';
-import { countOf } from '../../util/text';
+import { countOf, formatList } from '../../util/text';
 import { foreignTimes } from './foreign-times';
 import { isRange, readingsOf } from './readings';
 import type { Reporter } from './report';
+import { noFigure } from './windows-units';
 
 type NumberSchema = Extract<
   AttributeSchema,
@@ -49,7 +50,7 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
   };
   if (name === 'drives' && value.kind === 'string' && /[x×*]/i.test(value.text))
     return wrong('drives is only their number in each node. Write drive_size and drive_type beside it.');
-  const meant = intendedValue(name, schema, value);
+  const meant = intendedValue(name, schema, value, reporter.declaration.text.slice(value.span.start, value.span.end));
   if (meant)
     return wrong(
       `${name} ${meant.reason}.`,
@@ -79,6 +80,8 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
   const result = toBaseUnit(schema, value.value, value.unit);
   if (result === undefined) {
     if (value.unit === undefined && schema.type === 'integer') return wrong(`${name} must be ${form.what}.`);
+    if (value.unit === undefined && value.value === noFigure && schema.type === 'duration')
+      return wrong(`${name} = ${value.text} means "not set" in Windows. Remove it.`);
     if (value.unit === undefined) {
       const fixes = withUnits(name, schema, value).map((text) =>
         reporter.replacement(`Write ${text}`, value.span, text, value.value === 0),
@@ -89,7 +92,8 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
       return wrong(`${name} must be a number, without %.`, [
         reporter.replacement(`Write ${value.value}`, value.span, `${value.value}`),
       ]);
-    const intendedUnit = schema.type === 'speed' ? speedUnitFor(value.unit) : unitForSpelling(value.unit);
+    const intendedUnit =
+      schema.type === 'size' || schema.type === 'duration' ? likelyUnit(schema.type, value.unit) : undefined;
     // The digits stay as written, because the point in `2.880min` can separate thousands.
     const respelled = value.text.replace(value.unit, intendedUnit ?? '');
     const isValidWithUnit =
@@ -119,23 +123,20 @@ function dynamicMemoryAdvice(text: string): string {
 
 const schedules = new Map(Object.entries({ hourly: '1h', daily: '1d', nightly: '1d', weekly: '7d' }));
 
+/** What a value can mean, and the end of a sentence that begins with the name of its attribute. */
+interface IntendedValue {
+  readonly reason: string;
+  readonly texts: readonly string[];
+}
+
 /** Translates times in parts, and the notation of backup products. Units ignore case, so `MBps` would be read as bits and `1M` as a minute. */
-function intendedValue(
-  name: string,
-  schema: NumberSchema,
-  value: Value,
-): { readonly reason: string; readonly texts: readonly string[] } | undefined {
+function intendedValue(name: string, schema: NumberSchema, value: Value, written: string): IntendedValue | undefined {
   if (!('text' in value)) return undefined;
   const sum = schema.type === 'duration' && value.kind === 'string' && joinedDuration(value.text);
   if (sum) return { reason: `is written with one unit: ${sum}`, texts: [sum] };
   const times = schema.type === 'duration' ? foreignTimes(value.text).map(writeDuration) : [];
   if (times.length > 0) return { reason: `is written as ${times.join(' or ')}`, texts: times };
-  const bits = schema.type === 'speed' && value.kind === 'string' && speedOfBitRate(value.text);
-  if (bits) return { reason: `is written as ${bits}`, texts: [bits] };
-  // The `10GBps` of an adapter means bits.
-  const mayBeBytes = name === 'restore_speed' || (schema.type === 'speed' && value.text.endsWith('/s'));
-  const rate = mayBeBytes && speedOfByteRate(value.text);
-  if (rate) return { reason: `is written in bits per second: ${rate}`, texts: [rate] };
+  if (schema.type === 'speed') return intendedSpeed(name, value, written);
   if (name !== 'interval') return undefined;
   if (value.kind === 'number' && value.unit === 'M')
     return {
@@ -146,17 +147,20 @@ function intendedValue(
   return time === undefined ? undefined : { reason: `is written as a time: ${time}`, texts: [time] };
 }
 
-/** Returns `Gbps` for `G`, `Gb`, `Gbit` or `GbE`. `GB` can mean bytes, and has none. */
-function speedUnitFor(word: string): string | undefined {
-  const prefix = /^([GgMm])(?:b|[Bb]its?|b[Ee])?$/.exec(word)?.[1];
-  return prefix && `${prefix.toUpperCase()}bps`;
-}
-
-/** Returns `1Gbps` for `1 Gbit/s`. In small letters, `mb/s` can also mean bytes. */
-function speedOfBitRate(text: string): string | undefined {
-  const [, digits = '', word = ''] = /^(\d+(?:\.\d+)?) *(?![mg]b\/)([A-Za-z]+)(?:\/s(?:ec)?)?$/.exec(text) ?? [];
-  const unit = speedUnitFor(word);
-  return unit && digits + unit;
+function intendedSpeed(
+  name: string,
+  value: Extract<Value, { text: string }>,
+  written: string,
+): IntendedValue | undefined {
+  // The parser reads the `G` in `10 G` as a unit of size.
+  const text = value.kind === 'number' && !written.includes(',') ? written : value.text;
+  const texts = speedsOf(text, name === 'restore_speed');
+  const [speed, other] = texts;
+  if (speed === undefined || (value.kind === 'number' && value.isAmbiguous)) return undefined;
+  if (other !== undefined)
+    return { reason: `= ${text} can mean ${formatList(texts, 'or')}, in bits per second`, texts };
+  const isReadAlready = value.kind === 'number' && value.text.toLowerCase() === speed.toLowerCase();
+  return isReadAlready ? undefined : { reason: `is written in bits per second: ${speed}`, texts };
 }
 
 /** Returns the valid ways to write a number that lacks its unit, the most likely first. */
@@ -164,7 +168,7 @@ function withUnits(name: string, schema: NumberSchema, { text, value }: Extract<
   // PowerShell prints sizes in bytes.
   const isBytes = schema.type === 'size' && value >= 64 * sizeUnits.MB && value % sizeUnits.MB === 0;
   if (isBytes && isWithin(schema, value)) return [writeSize(value)];
-  const units = new Set([...likelyUnit(name, schema, value), ...forms[schema.type].units]);
+  const units = new Set([...expectedUnit(name, schema, value), ...forms[schema.type].units]);
   const valid = [...units].filter((unit) => isWithin(schema, toBaseUnit(schema, value, unit) ?? NaN));
   const isWholeGb = schema.type === 'size' && valid[0] === 'MB' && value > 0 && value % 1024 === 0;
   const write = (unit: string): string => (isWholeGb && unit === 'MB' ? writeSize(value * sizeUnits.MB) : text + unit);
@@ -172,7 +176,7 @@ function withUnits(name: string, schema: NumberSchema, { text, value }: Extract<
 }
 
 /** Hyper-V Manager shows memory in MB, and a duration that must be whole hours is probably given in hours. */
-function likelyUnit(name: string, schema: NumberSchema, value: number): readonly string[] {
+function expectedUnit(name: string, schema: NumberSchema, value: number): readonly string[] {
   if (schema.type === 'size') return name.includes('memory') && value >= 1024 ? ['MB'] : [];
   if (schema.type !== 'duration') return [];
   return Object.entries(durationUnits).flatMap(([unit, ms]) => (ms === schema.step ? [unit] : []));

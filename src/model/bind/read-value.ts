@@ -2,7 +2,7 @@
 
 import type { AttributeSchema, Referring } from '../../language/schema/types';
 import { isNameWithDigit } from '../../language/schema/units';
-import { isAnswer } from '../../language/spelling/values';
+import { isAnswer, isWrittenPlainly, itemsInText } from '../../language/spelling/values';
 import { booleanVocabulary } from '../../language/spelling/vocabulary';
 import { mayContinueInComment, isBareName, writeName, writeString } from '../../language/tokens';
 import type { Value } from '../../language/tree';
@@ -225,14 +225,39 @@ function refOf(value: Extract<Value, { kind: 'name' | 'string' }>, context: Read
   return { name: value.text, key: value.text.toLowerCase(), place: { declaration, span: value.span } };
 }
 
+type ListContent = 'words' | 'texts' | 'names';
+
+/** Returns the items that a value such as `"A, B"` or `A and B` can stand for. */
+function itemsWithoutList(value: Value, what: ListContent): readonly string[] {
+  if (value.kind === 'and') return value.operands.every(isWordValue) ? value.operands.map(({ text }) => text) : [];
+  if (value.kind !== 'string') return [];
+  const items = itemsInText(value.text);
+  const maySplitAtSpaces = what === 'words' || (isWrittenPlainly(value) && !value.text.includes('\\'));
+  return items.length === 1 && maySplitAtSpaces ? value.text.split(' ') : items;
+}
+
+/** Reports several items in one value. Unless they are words of the language, the value can also be one item. */
+function listInOneValue(context: ReadContext, value: Value, items: readonly string[], what: ListContent): undefined {
+  const { name, reporter } = context;
+  const several = `[${items.map(what === 'texts' ? writeString : writeName).join(', ')}]`;
+  if (what === 'words') return wrongType(context, value, 'a list of words in brackets', several);
+  const whole = writeString('text' in value ? value.text : items.join(' and '));
+  const fixes = [several, `[${whole}]`].map((text) => reporter.replacement(`Write ${text}`, value.span, text, false));
+  const message = `${name} must be a list of ${what} in brackets. ${whole} can mean one item or ${items.length} items.`;
+  reporter.report('language/wrong-type', message, value.span, fixes);
+  return undefined;
+}
+
 /** Reads a list. A single value is reported with a fix, and not accepted. */
 function readList<T>(
   value: Value,
   context: ReadContext,
   read: (item: Value) => T | undefined,
-  what: string,
+  what: ListContent,
 ): readonly T[] | undefined {
   if (value.kind !== 'list') {
+    const items = itemsWithoutList(value, what);
+    if (items.length > 1) return listInOneValue(context, value, items, what);
     const bare = value.kind === 'name' ? value.text : quotedName(value);
     const item = value.kind === 'string' ? writeString(value.text) : bare;
     const meant = item === undefined ? undefined : `[${item}]`;

@@ -23,7 +23,7 @@ const unitsOfProperties = [
 ];
 
 /** In Windows, this figure means a default, or no limit. */
-const noFigure = 0xffffffff;
+export const noFigure = 0xffffffff;
 
 interface WindowsTime {
   /** As the language writes it, such as `1000ms`. */

@@ -4,17 +4,17 @@ import { parseDeclaration } from '../../../language/parser/parse';
 import type { AttributeSchema } from '../../../language/schema/types';
 import {
   durationUnits,
+  likelyUnit,
   millisecondsOf,
   sizeUnits,
   writeDuration,
-  speedOfByteRate,
+  speedsOf,
 } from '../../../language/schema/units';
 import { writeName, writeString } from '../../../language/tokens';
 import { readValue } from '../../../model/bind/read-value';
 import { createReporter } from '../../../model/bind/report';
 import type { Cluster } from '../../../model/cluster';
 import { formatList, nearest } from '../../../util/text';
-import { timeUnitOf } from '../../intended/words';
 import { writeTerm } from '../dependency';
 
 /** A value as a design writes it, or the reason why the text is none. `items` are the entries of a list. */
@@ -47,10 +47,11 @@ function sizeWithoutUnit(number: string, { cluster, keyword }: TypingContext): T
   return fits ? { written: `${number}GB` } : { refused: `Add a unit: ${number} MB or ${number} GB.` };
 }
 
-function speedUnitFor(number: number, unit: string): string | undefined {
-  if (unit === '') return number >= 1000 ? 'Mbps' : 'Gbps';
-  const prefix = /^([gm])(?:b(?:ps|its?|it\/s|\/s|e)?)?$/i.exec(unit)?.[1];
-  return prefix && `${prefix.toUpperCase()}bps`;
+function readSpeed(number: string, unit: string, areBytesUsual: boolean): TypedValue | undefined {
+  if (unit === '') return { written: number + (Number(number) >= 1000 ? 'Mbps' : 'Gbps') };
+  const [speed, other] = speedsOf(number + unit, areBytesUsual);
+  if (other !== undefined) return { refused: `${unit} can mean bytes or bits. Type ${speed} or ${other}.` };
+  return speed === undefined ? undefined : { written: speed };
 }
 
 const year_ms = 365 * durationUnits.d;
@@ -70,7 +71,7 @@ function readDuration(text: string, schema: SchemaOf<'duration'>): TypedValue | 
   const part = /(\d+(?:\.\d+)?)\s*([a-z]+)\s*/giy;
   const parts = [...text.matchAll(part)];
   const total = parts.reduce((sum, [, number = '', unit = '']) => {
-    const unit_ms = /^y(?:ears?)?$/i.test(unit) ? year_ms : millisecondsOf(timeUnitOf(unit) ?? '');
+    const unit_ms = /^y(?:ears?)?$/i.test(unit) ? year_ms : millisecondsOf(likelyUnit('duration', unit) ?? '');
     return sum + Number(number) * (unit_ms ?? NaN);
   }, 0);
   const isWhole = parts.map(([found]) => found).join('') === text;
@@ -100,13 +101,11 @@ function readAmount(typed: string, schema: SchemaOf<keyof typeof examples>, cont
   const [, number, unit = ''] = amount.exec(text) ?? [];
   if (number === undefined) return unreadable;
   if (schema.type === 'size' && unit === '') return sizeWithoutUnit(number, context);
-  const rate = schema.type === 'speed' && (isOfBackup || unit.endsWith('/s')) && speedOfByteRate(text);
-  if (rate) return { written: rate };
+  if (schema.type === 'speed') return readSpeed(number, unit, isOfBackup) ?? unreadable;
   const written = {
     integer: unit === '' ? '' : undefined,
     number: unit === '' || unit === '%' ? '' : undefined,
-    size: /^[kmgt](?:i?b)?$/i.exec(unit)?.[0][0]?.toUpperCase().concat('B'),
-    speed: speedUnitFor(Number(number), unit),
+    size: likelyUnit('size', unit),
     percentage: unit === '' || unit === '%' ? '%' : undefined,
   }[schema.type];
   return written === undefined ? unreadable : { written: number + written };

@@ -1,6 +1,12 @@
 /** The rule `value/implausible`, explained in docs/rules/value/implausible.md. */
 
-import { quantityWithSeparator, writeDuration, writeSize, writeSpeed } from '../../../language/schema/units';
+import {
+  daysInMonth,
+  quantityWithSeparator,
+  writeDuration,
+  writeSize,
+  writeSpeed,
+} from '../../../language/schema/units';
 import { changeUnit, setValue, writtenNumber } from '../../edits/value-fixes';
 import { placeOfValue, ValueSelection, type ConstrainedValue } from '../../queries/constraints';
 import { blockStating } from '../../queries/elements';
@@ -10,16 +16,14 @@ import type { DeclarationRule, Found } from '../../rule';
 const quantities = new ValueSelection(({ plausible }) => plausible !== undefined);
 
 /** Finds values outside the plausible range in the schema. */
-export const implausibleValue: DeclarationRule = {
+export const implausibleValue = {
   code: 'value/implausible',
   severity: 'warning',
   about: quantities.about,
   oncePerPlace: true,
   runsOnPartialDesign: true,
   check: (bound) => quantities.find(bound, implausible),
-};
-
-const daysInMonth = 30;
+} satisfies DeclarationRule;
 
 function implausible(quantity: ConstrainedValue): readonly Found[] {
   const { element, attribute, schema, value } = quantity;

@@ -18,7 +18,7 @@ import type { DeclarationRule, Found } from '../../rule';
 const texts = new ValueSelection(({ format, type }) => format !== undefined || type === 'path');
 
 /** Finds texts that do not have the format that the schema gives them. */
-export const malformedValue: DeclarationRule = {
+export const malformedValue = {
   code: 'value/malformed',
   severity: 'warning',
   mayReportErrors: true,
@@ -26,7 +26,7 @@ export const malformedValue: DeclarationRule = {
   oncePerPlace: true,
   runsOnPartialDesign: true,
   check: (bound) => texts.find(bound, (value) => ofEach(textsOf(value), (text) => malformed(bound, value, text))),
-};
+} satisfies DeclarationRule;
 
 function textsOf({ element, value }: ConstrainedValue): readonly string[] {
   // The label of a node can be its address, or include its domain.
