@@ -12,7 +12,6 @@ import type { Attribute, Block, Item } from '../language/tree';
 import { bindDeclaration } from '../model/bind/declaration';
 import type { Cluster } from '../model/cluster';
 import { unique } from '../util/arrays';
-import { memoize } from '../util/memoize';
 import { editedText } from './edits/text';
 import { nestingAt } from './intended/fixes';
 import type { Found } from './rule';
@@ -88,18 +87,17 @@ function statementOf({ text }: Declaration, block: Block, attribute: Attribute):
   return { start: attribute.span.start, end: attribute.span.end + rest.length };
 }
 
-/** The results for a declaration, which stays the same object while others are edited. */
-const doubtsIn = memoize((_: Declaration) => new Map<string, Doubt | undefined>());
+/** The result for each frame and statement. A large design often repeats a mistake. */
+type KnownDoubts = Map<string, Doubt | undefined>;
 
-function cachedDoubt(declaration: Declaration, frame: Frame, statement: string): Doubt | undefined {
-  const known = doubtsIn(declaration);
-  const key = frame.version + frame.before + statement;
+function cachedDoubt(known: KnownDoubts, frame: Frame, statement: string): Doubt | undefined {
+  const key = frame.before + statement;
   if (!known.has(key)) known.set(key, findDoubt(frame, statement));
   return known.get(key);
 }
 
-function withTriedFix(version: Version, finding: Finding): Finding {
-  const fix = triedCodes.has(finding.code) ? finding.fixes.find(({ preferred }) => preferred) : undefined;
+function withTriedFix(version: Version, finding: Finding, known: KnownDoubts): Finding {
+  const fix = finding.fixes.find(({ preferred }) => preferred);
   const nesting = fix && nestingAt(finding.place);
   if (!fix || !nesting) return finding;
   const [{ block, declaration }] = nesting;
@@ -111,11 +109,9 @@ function withTriedFix(version: Version, finding: Finding): Finding {
   const statement = fixedStatement(declaration, span, fix);
   if (statement === undefined) return finding;
 
-  const headers = nesting.map(
-    (outer) => `${declaration.text.slice(outer.block.header.start, outer.block.header.end)} {\n`,
-  );
+  const headers = nesting.map(({ block: { keyword, label } }) => `${keyword.text} ${label ? 'X ' : ''}{\n`);
   const frame = { before: headers.toReversed().join(''), after: '\n}'.repeat(headers.length), version };
-  const doubt = cachedDoubt(declaration, frame, statement);
+  const doubt = cachedDoubt(known, frame, statement);
   if (!doubt) return finding;
   const readings = doubt.readings.map(({ title, statement: newText }) => ({
     title,
@@ -129,7 +125,16 @@ function withTriedFix(version: Version, finding: Finding): Finding {
   return { ...finding, message, fixes: unique(fixes, ({ title }) => [title]) };
 }
 
+/** A finding stays the same object while other declarations are edited. */
+const triedFindings = new WeakMap<Finding, Finding>();
+
 /** Returns the findings after trying their fixes. One whose fix fails also names the cause, and offers its fixes. */
 export function withTriedFixes({ profile }: Cluster, findings: readonly Finding[]): readonly Finding[] {
-  return findings.map((finding) => withTriedFix(profile.version, finding));
+  const known: KnownDoubts = new Map();
+  return findings.map((finding) => {
+    if (!triedCodes.has(finding.code)) return finding;
+    const tried = triedFindings.get(finding) ?? withTriedFix(profile.version, finding, known);
+    triedFindings.set(finding, tried);
+    return tried;
+  });
 }

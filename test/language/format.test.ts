@@ -70,6 +70,11 @@ const cases: readonly (readonly [string, string, string?])[] = [
     text('scenario S {', '  at 0s partition [A, B] from [C]', '}'),
   ],
   [
+    'units whose case can change their meaning',
+    'backup B { interval = 1M  restore_speed = 200MBps }\n',
+    text('backup B { interval = 1M  restore_speed = 200MBps }'),
+  ],
+  [
     'units',
     'node A { memory = 32gb  boot_time = 5S  mtbf = 1D }\n',
     text('node A { memory = 32GB  boot_time = 5s  mtbf = 1d }'),

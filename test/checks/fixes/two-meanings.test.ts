@@ -1,0 +1,129 @@
+/** A preferred fix never chooses between meanings. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { Finding } from '../../../src/language/declaration';
+import { blocks } from '../../../src/language/schema/schema';
+import type { BlockSchema } from '../../../src/language/schema/types';
+import { propertyRuns } from '../../support/property-runs';
+import { findingsOf, fixed, fixText } from '../support';
+
+const around = 'node A { memory = 64GB }\nnode B { memory = 64GB }\nstorage SAN\nserver NAS\n';
+const vm = (text: string): string => `group G { virtual_machine V { ${text} } }`;
+const backup = (text: string): string => `backup K { destination = NAS  ${text} }`;
+const node = (text: string): string => `node N { memory = 64GB  ${text} }`;
+const quorum = (text: string): string => `cluster C { quorum { ${text} } }`;
+
+const isAboutText = ({ code, severity }: Finding): boolean => code.startsWith('language/') && severity !== 'hint';
+
+describe('text with two meanings', () => {
+  it.each([
+    [vm('memory = 49.152 MB'), 'begins the decimals', '49152MB', '49.152MB'],
+    [vm('memory = 49.152M'), 'begins the decimals', '49152MB', '49.152MB'],
+    [vm('memory = 8,5 MB'), 'unusually low', '8.5GB', '8.5MB'],
+    ['network L { speed = 10.000 Mbit/s }', 'begins the decimals', '10000Mbps', '10.000Mbps'],
+    ['storage S { mtbf = 50.000 hours }', 'begins the decimals', '50000h', '50.000h'],
+    ['storage S { mttr = 1 M }', 'months', '= 1m', '= 30d'],
+    ['storage S { mttr = "2 M" }', 'months', '= 2m', '= 60d'],
+    ['tier T { disaster_rpo = 1M }', 'months', '= 1m', '= 30d'],
+    [backup('restore_speed = 200MBPS'), 'can mean', '1600Mbps', '200Mbps'],
+    [backup('restore_speed = 200 mb/s'), 'can mean', '1600Mbps', '200Mbps'],
+    [backup('restore_speed = 1.200 MB/s'), 'can mean', '9600Mbps', '9.6Mbps'],
+    ['network L { virtual_switches = "LAN, DMZ" }', 'one item or 2', '["LAN", "DMZ"]', '["LAN, DMZ"]'],
+    ['network L { virtual_switches = "LAN; DMZ" }', 'one item or 2', '["LAN", "DMZ"]', '["LAN; DMZ"]'],
+    ['network L { virtual_switches = "R and D" }', 'one item or 2', '["R", "D"]', '["R and D"]'],
+    ['network L { virtual_switches = LAN DMZ }', 'one item or 2', '["LAN", "DMZ"]', '["LAN DMZ"]'],
+    ['group G { preferred_owners = "X; Y" }', 'one item or 2', '[X, Y]', '["X; Y"]'],
+    [node('site = East NodeWeight 0'), 'another attribute', 'East  node_weight = 0', '"East NodeWeight 0"'],
+    ['group G { owner = A Priority High }', 'another attribute', 'A  priority = High', '"A Priority High"'],
+    [`site East\n${node('site = East Primary')}`, 'also mean East', 'East /* Primary */', '"East Primary"'],
+    ['site DR Site South', 'another block', 'site DR\nsite South', 'site "DR Site South"'],
+  ])('%j is told %j, and offered %j and %j', (typed, cause, ...meanings) => {
+    const text = `cluster C\n${around}${typed}`;
+    const { document, findings } = findingsOf(text);
+    const own = findings.filter(isAboutText);
+    const fixes = own.flatMap((finding) => finding.fixes);
+    expect(own.map(({ message }) => message).join()).toContain(cause);
+    expect(fixes.filter(({ preferred }) => preferred)).toEqual([]);
+    const results = fixes.map((fix) => fixed(document, fix)).join();
+    for (const meaning of meanings) expect(results).toContain(meaning);
+    expect(fixText(text).text).toContain(typed);
+  });
+
+  it.each(['tbd', 'TODO', 'unknown'])('the witness %j has no vote', (word) => {
+    const { findings } = findingsOf(`${quorum(`witness = "${word}"`)}\n${around}`);
+    expect(findings.find(({ code }) => code === 'quorum/witness-unsuitable')?.message).toContain('has no vote');
+  });
+
+  it('offers to remove a time that Windows shows as not set', () => {
+    const { findings } = findingsOf('group G { generic_service S { IsAlivePollInterval = 4294967295 } }');
+    const fixes = findings.find(({ code }) => code === 'language/wrong-type')?.fixes ?? [];
+    expect(fixes.map(({ title }) => title)).toEqual(['Remove is_alive_poll_interval']);
+  });
+});
+
+describe('text with one meaning', () => {
+  it.each([
+    [vm('memory = 1,5 GB'), vm('memory = 1.5GB')],
+    [vm('memroy = 49.152 MB'), vm('memory = 49.152 MB')],
+    [node('boot_time = 5 M'), node('boot_time = 5M')],
+    ['network L { speed = 10 G }', 'network L { speed = 10Gbps }'],
+    ['group G { preferred_owners = A; B }', 'group G { preferred_owners = [A, B] }'],
+    ['group G { preferred_owners = [A; B] }', 'group G { preferred_owners = [A, B] }'],
+    ['cluster C\ngroup G { preferred_owners = "A and B" }', 'cluster C\ngroup G { preferred_owners = [A, B] }'],
+    ['group G { preferred_owners = A; priority = low }', 'group G { preferred_owners = [A]; priority = low }'],
+    [vm('possible_owners = A; B vhd "E:\\a.vhdx"'), vm('possible_owners = [A, B] vhd "E:\\a.vhdx"')],
+    ['cluster C { must_survive = "node, site" }', 'cluster C { must_survive = [node, site] }'],
+    [vm('guest_os = Ubuntu 22.04 (64-bit)'), vm('guest_os = "Ubuntu 22.04 (64-bit)"')],
+  ])('%j becomes %j', (typed, meant) => {
+    expect(fixText(around + typed).text).toBe(around + meant);
+  });
+
+  it.each([
+    vm('vhd «E:\\VM\\Virtual Hard Disks\\os.vhdx»'),
+    vm('vhd «E:\\VM\\Virtual Hard Disks\\os.vhdx» { size = 100GB }'),
+    vm('vhd «E:\\My Big VM (old)\\os disk 1.vhdx» processors = 2'),
+    vm('vhd «E:\\a b c.vhdx» vhd «E:\\d e f.vhdx» # two\n'),
+    vm('iso = «E:\\ISO\\SQL Server 2022.iso»'),
+    quorum('witness = «\\\\FILES\\Cluster Witness$»'),
+    quorum('witness = «\\\\FILES\\Cluster Witness» local_account = true'),
+    quorum('witness = «\\\\FILES\\cluster witness share» # on FILES\n'),
+    'disk D { storage = SAN  volume «C:\\ClusterStorage\\Volume 2» }',
+    'disk D { storage = SAN  volume «C:\\SQL Data» volume «C:\\SQL Logs» { } }',
+  ])('the paths in %j are quoted as a whole', (marked) => {
+    expect(fixText(around + marked.replaceAll(/[«»]/g, '')).text).toBe(around + marked.replaceAll(/[«»]/g, '"'));
+  });
+});
+
+it('after the preferred fixes of a quantity, its statement has no finding about the value', () => {
+  const units: Readonly<Partial<Record<string, readonly string[]>>> = {
+    size: ['MB', 'GB', 'TB', 'M', 'G', 'GiB', 'megabytes'],
+    duration: ['ms', 's', 'm', 'M', 'min', 'Mins', 'hours', 'd', 'weeks'],
+    speed: ['Mbps', 'MBPS', 'MBps', 'MB/s', 'Gbit/s', 'G', 'GB', 'mb/s'],
+  };
+  const attributes = Object.entries<BlockSchema>(blocks)
+    .filter(([, { top, label }]) => top === true && label === 'name')
+    .flatMap(([kind, schema]) => Object.entries(schema.attributes).map(([name, { type }]) => ({ kind, name, type })))
+    .filter(({ type }) => type in units);
+  const anyBlock = fc.constantFrom(...attributes).chain(({ kind, name, type }) =>
+    fc
+      .record({
+        figure: fc.constantFrom('1', '8', '200', '1,5', '1.5', '1.024', '49.152', '2,048'),
+        space: fc.constantFrom('', ' '),
+        unit: fc.constantFrom(...(units[type] ?? [])),
+        quote: fc.constantFrom('', '"', "'"),
+      })
+      .map(({ figure, space, unit, quote }) => `${kind} X { ${name} = ${quote}${figure}${space}${unit}${quote} }`),
+  );
+  const aboutValue = ({ code }: Finding): boolean =>
+    /^(?:language\/(?:syntax|wrong-type|out-of-range|ambiguous-size)|value\/implausible)$/.test(code);
+  const property = fc.property(anyBlock, (text) => {
+    const { document, findings } = findingsOf(text);
+    const preferred = findings.filter(aboutValue).flatMap(({ fixes }) => fixes.filter((fix) => fix.preferred));
+    for (const fix of preferred) {
+      const after = fixText(fixed(document, fix)).text;
+      const remaining = findingsOf(after).findings.filter(aboutValue);
+      expect(remaining.map(({ message }) => message)).toEqual([]);
+    }
+  });
+  fc.assert(property, { numRuns: propertyRuns(300) });
+});
