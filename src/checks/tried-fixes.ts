@@ -13,6 +13,7 @@ import { bindDeclaration } from '../model/bind/declaration';
 import type { Cluster } from '../model/cluster';
 import { unique } from '../util/arrays';
 import { editedText } from './edits/text';
+import { withoutPreference } from './edits/value-fixes';
 import { nestingAt } from './intended/fixes';
 import type { Found } from './rule';
 import { ambiguousSize } from './rules/language/ambiguous-size';
@@ -119,9 +120,9 @@ function withTriedFix(version: Version, finding: Finding, known: KnownDoubts): F
     edits: [{ place: { declaration, span }, newText }],
   }));
   const isReplaced = doubt.isError && readings.length > 0;
-  const own = isReplaced ? finding.fixes.filter((one) => one !== fix) : finding.fixes;
-  const fixes = [...own.map((one) => ({ ...one, preferred: false })), ...readings];
-  const message = doubt.message === finding.message ? finding.message : `${finding.message} ${doubt.message}`;
+  const own = isReplaced ? finding.fixes.filter((other) => other !== fix) : finding.fixes;
+  const fixes = [...withoutPreference(own), ...readings];
+  const message = `${finding.message} ${doubt.message}`;
   return { ...finding, message, fixes: unique(fixes, ({ title }) => [title]) };
 }
 

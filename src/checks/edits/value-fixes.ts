@@ -16,6 +16,10 @@ export function replaceValue(place: Place, newText: string): Fix {
   return { title: `Change to ${newText}`, preferred: false, edits: [{ place, newText }] };
 }
 
+export function withoutPreference(fixes: readonly Fix[]): readonly Fix[] {
+  return fixes.map((fix) => ({ ...fix, preferred: false }));
+}
+
 export function setValue(source: BlockAt, attribute: string, text: string): Fix {
   return { title: `Set ${attribute} to ${text}`, preferred: false, edits: [setAttribute(source, attribute, text)] };
 }

@@ -10,6 +10,7 @@ import { truthOf } from '../../model/bind/read-value';
 import { adviceForAttribute, attributeNamed, certainBlock, certainValue } from '../../model/bind/suggestions';
 import type { Cluster } from '../../model/cluster';
 import { attributeIn, lineBreakOf, type BlockAt } from '../edits/text';
+import { withoutPreference } from '../edits/value-fixes';
 import { nestingAt } from './fixes';
 import { canReferTo } from './references';
 
@@ -50,10 +51,14 @@ function mayBeValueOf(schema: AttributeSchema | undefined, text: string): boolea
   return truthOf(text) !== undefined || isNumber(text.replace(' ', ''));
 }
 
+/** A word such as `DrainOnShutdown` or `drain_on_shutdown`. */
+const propertyName = /[a-z][A-Z_]/;
+
 /** Checks whether a word after a value begins a setting that the block does not have yet. */
 function beginsSetting({ block }: BlockAt, schema: BlockSchema, { word, rest }: Division): boolean {
   const name = attributeNamed(word, schema);
-  if (name === undefined) return adviceForAttribute(word, schema) !== undefined && mayBeValueOf(undefined, rest);
+  const mayBeProperty = propertyName.test(word) || adviceForAttribute(word, schema) !== undefined;
+  if (name === undefined) return mayBeProperty && mayBeValueOf(undefined, rest);
   if (attributeIn(block, name)) return false;
   const attribute = attributeSchema(schema, name);
   const takesName = attribute !== undefined && 'to' in attribute;
@@ -111,12 +116,8 @@ function otherMeaningOf(cluster: Cluster, { code, place }: Finding): OtherMeanin
   const { label, body, items } = at.block;
   const isInLabel = label !== undefined && spanTouches(label.span, place.span.start);
   if (isInLabel) return body || parent ? undefined : afterLabel(at, label);
-  const item = items.find((one) => one.kind === 'attribute' && one.value?.span.start === place.span.start);
+  const item = items.find((inner) => inner.kind === 'attribute' && inner.value?.span.start === place.span.start);
   return item?.kind === 'attribute' ? afterValue(cluster, at, item) : undefined;
-}
-
-function withoutPreference(fixes: readonly Fix[]): readonly Fix[] {
-  return fixes.map((fix) => ({ ...fix, preferred: false }));
 }
 
 /** Adds the other meaning of such words to their finding. No fix for them is preferred, not even one that declares the name. */

@@ -4,7 +4,7 @@ import { lex } from '../../language/lexer';
 import { hasNegation } from '../../language/lexer-recovery';
 import { waitWords } from '../../language/parser/statements';
 import { actionForms, expectedStates, subjectKinds, wordingsOf } from '../../language/schema/actions';
-import { joinedDuration, likelyUnit, millisecondsOf } from '../../language/schema/units';
+import { joinedDuration, likelyUnit, millisecondsOf, quantityWithSeparator } from '../../language/schema/units';
 import { writeName, type Token } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { namespaces, type Namespace } from '../../model/kinds';
@@ -95,6 +95,7 @@ function readTime(number: Token, next: Token | undefined): (Omit<Time, 'after'> 
   const [, digits, own = ''] = /^([0-9.]+)(.*)$/.exec(number.text) ?? [];
   const apart = own === '' && next?.kind === 'name' ? likelyUnit('duration', next.text) : undefined;
   const unit = apart ?? (own === '' && Number(digits) === 0 ? 's' : likelyUnit('duration', own));
+  if (own !== unit && quantityWithSeparator.test(`${digits}${unit}`)) return undefined;
   const ms = Math.round(Number(digits) * (millisecondsOf(unit ?? '') ?? NaN));
   return Number.isSafeInteger(ms) ? { ms, text: `${digits}${unit}`, length: apart === undefined ? 1 : 2 } : undefined;
 }

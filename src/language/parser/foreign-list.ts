@@ -74,7 +74,8 @@ function withOtherSeparators(cursor: Cursor, parent: string | undefined): Found 
   const items = [cursor.peek()];
   let hasOtherSeparator = false;
   for (let at = 2; isSeparator(cursor.peek(at - 1)); at += 2) {
-    const [item, next] = [cursor.peek(at), cursor.peek(at + 1)];
+    const item = cursor.peek(at);
+    const next = cursor.peek(at + 1);
     if (!isWord(item) || !onSameLine(item) || beginsItem(at)) break;
     const endsItem = !onSameLine(next) || next.kind === '}' || isSeparator(next) || beginsItem(at + 1);
     if (!endsItem) break;

@@ -259,7 +259,9 @@ export function foreignHeader(cursor: Cursor, parent: string | undefined): Forei
   if (!from || !to) return undefined;
   const written = isNameRight ? cursor.text.slice(name.span.start, name.span.end) : label && writeName(label.text);
   const dropsWord = isSecondKind && !declaringWord.test(first?.text ?? '');
-  const hasFactInName = [names, ...furtherNames].some((one) => hasValueInName(one) || hasSettingInName(one, keyword));
+  const hasFactInName = [names, ...furtherNames].some(
+    (name) => hasValueInName(name) || hasSettingInName(name, keyword),
+  );
   return {
     keyword: { span: kind.span, text: keyword, quoted: false },
     label,

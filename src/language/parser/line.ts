@@ -1,6 +1,6 @@
 /** Reads the words of one scenario statement. */
 
-import { durationUnits, isNameWithDigit, likelyUnit, millisecondsOf } from '../schema/units';
+import { durationUnits, isNameWithDigit, likelyUnit, millisecondsOf, quantityWithSeparator } from '../schema/units';
 import { readQuantity } from '../spelling/values';
 import type { Token } from '../tokens';
 import type { NumberValue, Word } from '../tree';
@@ -120,7 +120,28 @@ export function takeDuration(line: ParsedLine, after: string): NumberValue | und
   }
   line.at += 1;
   const number = numberOfToken(token);
-  return isTime(number) ? number : rejectTime(line, number);
+  if (isTime(number)) return number;
+  if (!reportTimeWithSeparator(line, number)) rejectTime(line, number);
+  return undefined;
+}
+
+/** Reports `3.600 s`, whose point can separate thousands. Returns whether it did. */
+function reportTimeWithSeparator(line: ParsedLine, { text, unit, span }: NumberValue): boolean {
+  const word = unit === undefined ? peekInLine(line) : undefined;
+  const known = likelyUnit('duration', unit ?? word?.text ?? '');
+  const time = text.replace(unit ?? '', '') + (known ?? '');
+  if (!quantityWithSeparator.test(time) || text.startsWith('-')) return false;
+  const whole = { start: span.start, end: word?.end ?? span.end };
+  const newText = time.replace('.', '');
+  const fix = { title: `Change to ${newText}`, span: whole, newText, isGuess: true };
+  line.report(
+    `The point can separate thousands. Write ${newText}, or ${time} for a fraction.`,
+    whole,
+    fix,
+    'language/wrong-type',
+  );
+  line.failed = true;
+  return true;
 }
 
 /** Checks whether a number is a valid time: with a unit of time, and not negative. */

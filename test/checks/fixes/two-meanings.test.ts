@@ -34,6 +34,7 @@ describe('text with two meanings', () => {
     ['network L { virtual_switches = LAN DMZ }', 'one item or 2', '["LAN", "DMZ"]', '["LAN DMZ"]'],
     ['group G { preferred_owners = "X; Y" }', 'one item or 2', '[X, Y]', '["X; Y"]'],
     [node('site = East NodeWeight 0'), 'another attribute', 'East  node_weight = 0', '"East NodeWeight 0"'],
+    [node('site = East DrainOnShutdown 0'), 'another attribute', 'DrainOnShutdown = 0', '"East DrainOnShutdown 0"'],
     ['group G { owner = A Priority High }', 'another attribute', 'A  priority = High', '"A Priority High"'],
     [`site East\n${node('site = East Primary')}`, 'also mean East', 'East /* Primary */', '"East Primary"'],
     ['site DR Site South', 'another block', 'site DR\nsite South', 'site "DR Site South"'],
@@ -48,6 +49,13 @@ describe('text with two meanings', () => {
     for (const meaning of meanings) expect(results).toContain(meaning);
     expect(fixText(text).text).toContain(typed);
   });
+
+  it.each(['scenario S { at 3.600 s fail node A }', 'node N 1.024 GB', 'node N NodeWeight 0 { }'])(
+    '%j stays',
+    (typed) => {
+      expect(fixText(around + typed).text).toBe(around + typed);
+    },
+  );
 
   it.each(['tbd', 'TODO', 'unknown'])('the witness %j has no vote', (word) => {
     const { findings } = findingsOf(`${quorum(`witness = "${word}"`)}\n${around}`);

@@ -48,7 +48,8 @@ function mayMeanMonths({ value, unit }: NumberValue, schema: AttributeSchema | u
 }
 
 function withMonths({ text, value }: NumberValue, place: Place): Found {
-  const [minutes, days] = [`${value}m`, `${Math.ceil(value * daysInMonth)}d`];
+  const minutes = `${value}m`;
+  const days = `${Math.ceil(value * daysInMonth)}d`;
   return {
     message: `${text} is read as minutes, but can mean months. Write ${minutes} or ${days}.`,
     place,
