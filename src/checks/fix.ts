@@ -51,9 +51,10 @@ export function fixAll(documents: readonly Document[], only?: string | ((code: s
     const round = applyNextFixes(current, isWanted, check);
     if (!round) break;
     const edits = round.batch.flatMap(({ fix }) => fix.edits);
+    const fixes = round.batch.flatMap(singleFixesOf);
     for (const [index, document] of current.documents.entries()) {
       const lines = origins[index] ?? [];
-      for (const { finding, fix } of round.batch) {
+      for (const { finding, fix } of fixes) {
         const start = document.rangeOf(finding.place)?.start;
         if (start)
           applied.push({ code: finding.code, title: fix.title, file: document.file, line: lines[start.line] ?? 1 });
@@ -63,6 +64,12 @@ export function fixAll(documents: readonly Document[], only?: string | ((code: s
     current = round.after;
   }
   return { ...current, applied };
+}
+
+/** The fix of a finding that stands for several does what their fixes do. */
+function singleFixesOf(candidate: Candidate): readonly Candidate[] {
+  const { standsFor } = candidate.finding;
+  return standsFor ? preferredFixesOf(standsFor()) : [candidate];
 }
 
 /** Returns the original number of each line after some edits. A new line has that of the line where it was inserted. */
@@ -143,6 +150,29 @@ export function applyEdits(document: Document, edits: readonly Edit[]): string {
   return editedDocument(document, edits).text();
 }
 
+/** An edit with offsets in its document. */
+interface Change {
+  readonly start: number;
+  readonly end: number;
+  readonly newText: string;
+}
+
+/** Each change of a document copies its list of declarations, so more changes than this are made as one. */
+const maxSeparateChanges = 100;
+
+/** Returns one change that does the same as several, which are in the order of the text and do not overlap. */
+function joinChanges(document: Document, changes: readonly Change[]): Change {
+  const text = document.text();
+  const start = changes[0]?.start ?? 0;
+  let end = start;
+  let newText = '';
+  for (const change of changes) {
+    newText += text.slice(end, change.start) + change.newText;
+    end = change.end;
+  }
+  return { start, end, newText };
+}
+
 /**
  * Applies edits to a document. Edits of other documents are ignored, and so are edits that overlap an earlier one.
  * Insertions at the same position keep their order. Unchanged declarations stay the same objects.
@@ -160,8 +190,10 @@ export function editedDocument(document: Document, edits: readonly Edit[]): Docu
     lastEnd = end;
     return true;
   });
+  const changes =
+    withoutOverlaps.length > maxSeparateChanges ? [joinChanges(document, withoutOverlaps)] : withoutOverlaps;
   // From the last to the first, so that the offsets of the others remain valid.
-  return withoutOverlaps.reduceRight(
+  return changes.reduceRight(
     (edited, { start, end, newText }) =>
       edited.change({ start: edited.positionAt(start), end: edited.positionAt(end) }, newText),
     document,

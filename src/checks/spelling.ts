@@ -43,8 +43,13 @@ function hasSpellings({ spellings }: Declaration): boolean {
   return spellings.length > 0;
 }
 
+function eachHint({ declarations }: Document): readonly Finding[] {
+  return declarations.filter(hasSpellings).flatMap((declaration) => hintsIn(declaration));
+}
+
 /** The edits are only made when they are read. */
-function hintForAll(first: Finding, { declarations, spellingCount }: Document): Finding {
+function hintForAll(first: Finding, document: Document): Finding {
+  const { declarations, spellingCount } = document;
   const edits = lazy(() => declarations.filter(hasSpellings).map((declaration) => standardSpellingOf(declaration)));
   const fix = {
     title: `Write all ${formatNumber(spellingCount)} statements in the standard spelling`,
@@ -54,15 +59,14 @@ function hintForAll(first: Finding, { declarations, spellingCount }: Document): 
     },
   };
   const others = `${formatNumber(spellingCount - 1)} more statements in this file have another spelling.`;
-  return { ...first, message: `${first.message} ${others}`, fixes: [fix] };
+  return { ...first, message: `${first.message} ${others}`, fixes: [fix], standsFor: () => eachHint(document) };
 }
 
 /** Returns the hints of a file. */
 export const spellingHints = memoize((document: Document): readonly Finding[] => {
   const { declarations, spellingCount } = document;
   if (spellingCount === 0) return [];
-  if (spellingCount <= maxHints)
-    return declarations.filter(hasSpellings).flatMap((declaration) => hintsIn(declaration));
+  if (spellingCount <= maxHints) return eachHint(document);
   const declaration = declarations.find(hasSpellings);
   const first = declaration && hintsIn(declaration)[0];
   return first ? [hintForAll(first, document)] : [];

@@ -152,6 +152,8 @@ export interface Finding {
   /** Fixes that buy hardware take long to find. This is their position in `fixes`, while they are still missing. */
   readonly purchasesAt?: number;
   readonly cause?: CommonCause | undefined;
+  /** Returns the findings that this one replaces, if they are too many to create after each keystroke. */
+  readonly standsFor?: () => readonly Finding[];
   readonly faded?: true;
   /** What the design states here, but no result counts. Verdicts name it. */
   readonly ignored?: Span | undefined;

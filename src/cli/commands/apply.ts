@@ -1,10 +1,10 @@
 /** Prints or writes changes of a design, for `fix` and `--apply`. */
-import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
 import { answer, type Part } from '../../presentation/printout';
 import { quoteTitle } from '../../presentation/shell-arguments';
 import type { ChangedFile } from '../../protocol/remedies';
 import { type CommandOutcome, exitStatuses, formatJson, printedOutcome } from '../call';
 import { encodeSources, type SourceFile } from '../io/read';
+import { unifiedDiff } from '../unified-diff';
 
 export interface EditedSource {
   readonly source: SourceFile;
@@ -22,9 +22,7 @@ export function editedSources(sources: readonly SourceFile[], files: readonly Ch
 export function diffOf(files: readonly EditedSource[]): Part {
   const patches = files
     .filter(({ changed }) => changed)
-    .map(({ source: { name, text: before }, text }) =>
-      createTwoFilesPatch(name, name, before, text, '', '', { headerOptions: FILE_HEADERS_ONLY }),
-    );
+    .map(({ source, text }) => unifiedDiff(source.name, source.text, text));
   return { kind: 'diff', text: patches.join('\n') };
 }
 
@@ -37,12 +35,12 @@ interface EditOptions {
 export function editOutcome(
   edited: readonly EditedSource[],
   applied: readonly object[],
-  text: readonly Part[],
+  text: () => readonly Part[],
   { format, write }: EditOptions,
 ): CommandOutcome {
   const writes = write ? encodeSources(edited.filter(({ changed }) => changed)) : [];
   const files = edited.map((file) => ({ file: file.source.name, changed: file.changed, text: file.text }));
-  return { ...printedOutcome(format === 'json' ? formatJson({ version: 1, applied, files }) : text, true), writes };
+  return { ...printedOutcome(format === 'json' ? formatJson({ version: 1, applied, files }) : text(), true), writes };
 }
 
 /** The outcome of `--apply`. The text comes before the diff, where programs that apply a diff ignore it. */
@@ -53,7 +51,7 @@ export function appliedOutcome(
   options: EditOptions,
 ): CommandOutcome {
   const summary = options.write ? 'Applied the change.' : 'Nothing was changed. Add --write to apply the change.';
-  return editOutcome(edited, [applied], [answer('none', summary), description, '', diffOf(edited)], options);
+  return editOutcome(edited, [applied], () => [answer('none', summary), description, '', diffOf(edited)], options);
 }
 
 /** Ignores what copying from a terminal, or a shell, can change: case, spaces, quotation marks and a final period. */

@@ -30,6 +30,15 @@ export function withSimulationFindings(loaded: LoadedDesign): LoadedDesign {
   return { ...loaded, files: diagnosticsOf(design.documents, withLaterFindings(findings, simulated)) };
 }
 
+/** Replaces each finding that stands for several by these, so that they are counted and listed. */
+function withSingleFindings(loaded: LoadedDesign): LoadedDesign {
+  if (!loaded.findings.some(({ standsFor }) => standsFor)) return loaded;
+  const findings = loaded.findings.flatMap(
+    (finding) => finding.standsFor?.().map((single) => ({ ...single, severity: finding.severity })) ?? finding,
+  );
+  return { ...loaded, findings, files: diagnosticsOf(loaded.design.documents, findings) };
+}
+
 /** Counts the findings that `hacluster fix` corrects. The fixes for the way of writing always work. */
 function countFixable({ design, findings }: LoadedDesign): number {
   const fixable = findings.filter(({ fixes }) => fixes.some(({ preferred, snippet }) => preferred && !snippet));
@@ -99,7 +108,7 @@ function checkText(
 
 export function checkCommand({ files, format, maxWarnings, verbose }: CheckCall, stdin: Uint8Array): CommandOutcome {
   const sources = readDesigns(files, stdin);
-  const designs = sources.map((source) => withSimulationFindings(checkSource(source)));
+  const designs = sources.map((source) => withSimulationFindings(withSingleFindings(checkSource(source))));
   const parts = partsAlone(designs);
   const report = { ...checkReport(designs.flatMap((design) => design.files)), ...(parts.length > 0 && { parts }) };
   const tooMany = maxWarnings !== undefined && report.counts.warning > maxWarnings;

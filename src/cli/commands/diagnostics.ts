@@ -2,7 +2,7 @@
 
 import type { Diagnostic, FileDiagnostics, Location, SeverityCounts } from '../../interchange/diagnostics';
 import type { Part, Printout } from '../../presentation/printout';
-import { countOf } from '../../util/text';
+import { formatCount } from '../../util/text';
 import { escapeControlsInLine } from '../output';
 
 /** Returns `file:line:column`, counted from 1. */
@@ -59,13 +59,13 @@ export function annotatedDiagnosticLines({ file, diagnostics }: FileDiagnostics,
 /** Returns a summary such as `1 error, 2 warnings`. Counts of zero are left out. */
 export function countsLine({ error, warning, info, hint }: SeverityCounts, files: number): string {
   const counted = [
-    { count: error, words: countOf(error, 'error') },
-    { count: warning, words: countOf(warning, 'warning') },
-    { count: info, words: countOf(info, 'info') },
-    { count: hint, words: countOf(hint, 'hint') },
+    { count: error, words: formatCount(error, 'error') },
+    { count: warning, words: formatCount(warning, 'warning') },
+    { count: info, words: formatCount(info, 'info') },
+    { count: hint, words: formatCount(hint, 'hint') },
   ].filter(({ count }) => count > 0);
   const sum = counted.length === 0 ? 'Nothing found' : counted.map(({ words }) => words).join(', ');
-  return `${sum} in ${countOf(files, 'file')}.`;
+  return `${sum} in ${formatCount(files, 'file')}.`;
 }
 
 /** Says that a file has no `cluster` block, so that most rules were skipped. */

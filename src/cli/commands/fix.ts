@@ -105,5 +105,5 @@ export function fixCommand(call: FixCall, stdin: Uint8Array): CommandOutcome {
   const fixed = editedSources(gathered.sources, texts);
   const parts = documents.some(hasCluster) ? [] : [source.name];
   const titles = placedTitles({ documents }, findings.filter(needsChoice));
-  return editOutcome(fixed, applied, fixText(fixed, applied, findings, titles, parts, call), call);
+  return editOutcome(fixed, applied, () => fixText(fixed, applied, findings, titles, parts, call), call);
 }

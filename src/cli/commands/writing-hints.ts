@@ -1,7 +1,7 @@
 /** Hints about the way in which a design is written. A first draft has many, so `check` and `fix` only count them. */
 
 import type { Diagnostic } from '../../interchange/diagnostics';
-import { countOf, formatList } from '../../util/text';
+import { formatCount, formatList } from '../../util/text';
 
 const nouns: ReadonlyMap<string, string> = new Map([
   ['language/spelling', 'nonstandard spelling'],
@@ -21,7 +21,7 @@ export function isWritingHint({ code, severity }: Diagnostic): boolean {
 export function countWritingHints(hints: readonly { readonly code: string }[]): string {
   const counts = [...nouns].flatMap(([code, noun]) => {
     const { length } = hints.filter((hint) => hint.code === code);
-    return length === 0 ? [] : countOf(length, noun);
+    return length === 0 ? [] : formatCount(length, noun);
   });
   return formatList(counts);
 }
