@@ -1,9 +1,16 @@
-/** Edits that write statements in the place of an attribute, or beside a block. */
+/** Reads the texts of an attribute, and writes statements in its place or beside a block. */
 
 import type { Edit } from '../../language/declaration';
-import type { Attribute } from '../../language/tree';
+import type { Attribute, Value } from '../../language/tree';
 import { endWithComments } from '../edits/groups';
 import { indentationOf, insertion, isBlank, lineBreakOf, lineStartAt, type BlockAt } from '../edits/text';
+
+/** Returns the texts of a name or a list of names. None for any other value. */
+export function textsOf(value: Value | undefined): readonly string[] {
+  const items = value?.kind === 'list' ? value.items : [value];
+  const texts = items.flatMap((item) => (item?.kind === 'name' || item?.kind === 'string' ? item.text : []));
+  return texts.length === items.length ? texts : [];
+}
 
 /** Returns what separates statements at an offset: a new line if the statement there begins one. */
 function separatorAt({ declaration }: BlockAt, offset: number): string {

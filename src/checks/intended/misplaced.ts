@@ -4,6 +4,7 @@ import type { Declaration, Edit, Fix } from '../../language/declaration';
 import { quorumModels } from '../../language/schema/cluster';
 import { blockSchema, mayContain } from '../../language/schema/schema';
 import type { Span } from '../../language/span';
+import { spellingKey, vocabularyOfValues } from '../../language/spelling/vocabulary';
 import { writeName } from '../../language/tokens';
 import type { Attribute, Block, Value } from '../../language/tree';
 import { readValue } from '../../model/bind/read-value';
@@ -169,11 +170,14 @@ function moveFixes(cluster: Cluster, nesting: Nesting, misplaced: Misplaced): re
   }));
 }
 
-/** `quorum = node_majority` names a model, and anything else after `quorum` a witness. */
-function asQuorumAttribute({ text }: Declaration, span: Span, value: Value): Misplaced {
-  const written = text.slice(value.span.start, value.span.end);
-  const name = quorumModels.some((model) => model === written) ? 'model' : 'witness';
-  return { span, name, rest: `= ${written}`, value };
+/** `quorum = NodeMajority` names a model. Anything else after `quorum` is a witness, and so is a disk with such a name. */
+function asQuorumAttribute({ disks }: Cluster, { text }: Declaration, span: Span, value: Value): Misplaced {
+  const word = 'text' in value ? value.text : '';
+  const namesWitness = disks.get(word.toLowerCase()) !== undefined || witnessKindOfWord(word) !== undefined;
+  const model = namesWitness ? undefined : vocabularyOfValues(quorumModels).get(spellingKey(word));
+  if (model === undefined)
+    return { span, name: 'witness', rest: `= ${text.slice(value.span.start, value.span.end)}`, value };
+  return { span, name: 'model', rest: `= ${model}`, value: { kind: 'name', span: value.span, text: model } };
 }
 
 /**
@@ -207,7 +211,7 @@ export function attributeMoves(cluster: Cluster, nesting: Nesting, attribute: At
   if (startOrder) return startOrder;
   const textOf = ({ start, end }: Span): string => declaration.text.slice(start, end);
   if (name.text.toLowerCase() === 'quorum')
-    return moveFixes(cluster, nesting, asQuorumAttribute(declaration, span, value));
+    return moveFixes(cluster, nesting, asQuorumAttribute(cluster, declaration, span, value));
   const rest = `${key ? `${textOf(key.span)} ` : ''}= ${textOf(value.span)}`;
   return moveFixes(cluster, nesting, { span, name: name.text, rest, value });
 }
@@ -246,7 +250,7 @@ export function witnessMoves(cluster: Cluster, [{ block, declaration }, ...aroun
   const { label, span } = block;
   if (!label || block.items.length > 0 || isFollowedByUnknownWord({ block, declaration }, around[0])) return [];
   const value: Value = { kind: label.quoted ? 'string' : 'name', text: label.text, span: label.span };
-  const misplaced = asQuorumAttribute(declaration, span, value);
+  const misplaced = asQuorumAttribute(cluster, declaration, span, value);
   const [parent, ...outer] = around;
   if (!parent) return isQuorum(block) ? [] : moveFixes(cluster, [{ block, declaration }], misplaced);
   // The block itself is not the quorum block that the witness goes to.

@@ -9,12 +9,11 @@ import { truthOf } from '../../model/bind/read-value';
 import { adviceForAttribute, certainBlock, isWordForBlock, specialBlock } from '../../model/bind/suggestions';
 import { adviceForWord, normalizeWord, type Rewrite } from '../../model/bind/usual-words';
 import type { Cluster } from '../../model/cluster';
+import type { VirtualMachine } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
 import { isDistributed } from '../../model/reconnect';
 import { antiAffinityClassesOf } from '../edits/anti-affinity';
-import { volumeFinder } from '../edits/move-to-volume';
 import { newNetworkName } from '../edits/network-name';
-import { fileFormat } from '../edits/new-machines';
 import {
   attributeIn,
   containsComment,
@@ -24,12 +23,13 @@ import {
   setAttribute,
   type BlockAt,
 } from '../edits/text';
-import { folderNameOf, UnusedValues } from '../edits/unused-values';
+import { UnusedValues } from '../edits/unused-values';
 import { hasSyntaxErrors } from '../queries/syntax';
-import { insertBeside, replaceBy } from './beside';
+import { insertBeside, replaceBy, textsOf } from './beside';
 import { blockMoves, statedClustering } from './block-moves';
 import { asComment } from './comment';
 import { drivesToPool } from './drives';
+import { dynamicMemoryFixes, vhdFixes, virtualSwitchFixes } from './machine-parts';
 import { possibleOwnersMoves, type Nesting } from './misplaced';
 import { dependOn, type NewResource } from './providers';
 import { asReconnectTime, splitFailbackWindow, splitMemoryRange } from './quantities';
@@ -40,13 +40,6 @@ interface Unknown {
   readonly cluster: Cluster;
   readonly nesting: Nesting;
   readonly attribute: Attribute;
-}
-
-/** Returns the texts of a name or a list of names. None for any other value. */
-function textsOf(value: Value | undefined): readonly string[] {
-  const items = value?.kind === 'list' ? value.items : [value];
-  const texts = items.flatMap((item) => (item?.kind === 'name' || item?.kind === 'string' ? item.text : []));
-  return texts.length === items.length ? texts : [];
 }
 
 function isYesOrNo(text: string): boolean {
@@ -173,15 +166,48 @@ function asDisks(unknown: Unknown): readonly Fix[] {
   return asResources(unknown, 'Write a physical_disk for each disk', resources);
 }
 
-/** Gives a virtual machine without files a disk on the volume that it names. Not preferred, because the path is made up. */
-function asVhd({ cluster, nesting: [own], attribute }: Unknown): readonly Fix[] {
-  const machine = cluster.virtualMachines.get(own.block.label?.text.toLowerCase());
-  const root = volumeFinder(cluster)(textsOf(attribute.value).join());
-  if (!machine || machine.vhds.length > 0 || 'refused' in root) return [];
+/** Undefined in `defaults`, and in the second virtual machine of a name. */
+function machineOf({ cluster, nesting: [{ block }] }: Unknown): VirtualMachine | undefined {
+  const machine = cluster.virtualMachines.get(block.label?.text.toLowerCase());
+  return machine?.block === block ? machine : undefined;
+}
+
+function inMachine(fixesFor: typeof vhdFixes): (unknown: Unknown) => readonly Fix[] {
+  return (unknown) => {
+    const machine = machineOf(unknown);
+    return machine ? fixesFor(unknown.cluster, machine, unknown.attribute) : [];
+  };
+}
+
+/** Returns what an attribute says with a word such as `yes`; undefined for any other value. */
+function answerOf({ value }: Attribute): boolean | undefined {
+  return value && 'text' in value ? truthOf(value.text) : undefined;
+}
+
+/** A virtual machine that is not running can be off or saved. */
+function asState({ nesting: [own], attribute }: Unknown): readonly Fix[] {
+  const isRunning = answerOf(attribute);
+  if (isRunning === undefined || attributeIn(own.block, 'state')) return [];
   if (containsComment(own.declaration, attribute.span)) return [];
-  const path = `${root.path}\\${folderNameOf(machine.name)}\\disk1.${fileFormat(cluster)}`;
-  const edits = [replaceBy(own, attribute, [`vhd ${writeString(path)}`])];
-  return [{ title: `Write a vhd on ${root.name}`, preferred: false, edits }];
+  return (isRunning ? ['state = running'] : ['state = off', 'state = saved']).map((statement) => ({
+    title: `Write ${statement}`,
+    preferred: isRunning,
+    edits: [replaceBy(own, attribute, [statement])],
+  }));
+}
+
+/** Not preferred, because the setting of Hyper-V is also off for a virtual machine that the cluster starts. */
+function asAutoStart({ nesting, attribute }: Unknown): readonly Fix[] {
+  const [own] = nesting;
+  const role = roleIn(nesting);
+  const comment = asComment(own.declaration, attribute, false);
+  if (answerOf(attribute) !== false || !role || attributeIn(role.block, 'priority')) return comment;
+  if (containsComment(own.declaration, attribute.span)) return comment;
+  const edits =
+    role === own
+      ? [replaceBy(own, attribute, ['priority = no_auto_start'])]
+      : [setAttribute(role, 'priority', 'no_auto_start'), removeKeepingComments(own.declaration, attribute.span)];
+  return [{ title: 'Write priority = no_auto_start in the group', preferred: false, edits }, ...comment];
 }
 
 /** Not preferred, because the list does not say which replicas are synchronous. */
@@ -254,16 +280,18 @@ function removed({ nesting: [own], attribute }: Unknown): readonly Fix[] {
   return [{ title: 'Remove it', preferred: true, edits: [removeKeepingComments(own.declaration, attribute.span)] }];
 }
 
-/** Splits the range of `dynamic_memory`, or removes a yes or no if the virtual machine already says the same. */
+/** Splits the range of `dynamic_memory`, or offers one. Removes a yes or no if the virtual machine already says the same. */
 function asKindOfMemory(unknown: Unknown): readonly Fix[] {
-  const { cluster, nesting, attribute } = unknown;
-  const values = cluster.virtualMachines.get(nesting[0].block.label?.text.toLowerCase())?.values;
+  const { nesting, attribute } = unknown;
+  const machine = machineOf(unknown);
   const text = textsOf(attribute.value).join();
   if (!isYesOrNo(text)) return splitMemoryRange(nesting[0], attribute);
-  if (!values) return [];
+  if (!machine) return [];
+  const { values } = machine;
   const meansDynamic = isNo(text) === /static/i.test(attribute.name.text);
   const isDynamic = values.minimum_memory !== undefined || values.maximum_memory !== undefined;
-  return meansDynamic === isDynamic ? removed(unknown) : [];
+  if (meansDynamic === isDynamic) return removed(unknown);
+  return meansDynamic ? dynamicMemoryFixes(machine, attribute) : [];
 }
 
 /** Removes `clustered = …` once the place of the virtual machine says the same. Until then, other fixes need it. */
@@ -295,8 +323,7 @@ function asWorkgroup({ nesting: [own], attribute }: Unknown): readonly Fix[] {
 
 /** `cluster_only = false` leaves open whether the cluster uses the network at all. */
 function asNetworkRole({ nesting: [own], attribute }: Unknown): readonly Fix[] {
-  const { value } = attribute;
-  const isClusterOnly = value && 'text' in value ? truthOf(value.text) : undefined;
+  const isClusterOnly = answerOf(attribute);
   if (isClusterOnly === undefined || attributeIn(own.block, 'role')) return [];
   if (containsComment(own.declaration, attribute.span)) return [];
   const statement = `role = ${isClusterOnly ? 'cluster' : 'cluster_and_client'}`;
@@ -363,7 +390,10 @@ const rewrites: Readonly<Record<Rewrite, (unknown: Unknown) => readonly Fix[]>> 
   addresses: asAddresses,
   'network name': asNetworkName,
   disks: asDisks,
-  vhd: asVhd,
+  vhd: inMachine(vhdFixes),
+  'virtual switches': inMachine(virtualSwitchFixes),
+  state: asState,
+  'auto start': asAutoStart,
   'passthrough disks': asPassthroughDisks,
   replicas: asReplicas,
   owner: asOwner,

@@ -129,7 +129,7 @@ function makeNames(cluster: Cluster, namespace: Namespace): readonly DeclaredNam
 }
 
 /** The spelling of a name, and the keyword of its declaration. */
-type NameSpelling = Pick<DeclaredName, 'name' | 'key' | 'kind'>;
+export type NameSpelling = Pick<DeclaredName, 'name' | 'key' | 'kind'>;
 
 const spellings = new WeakMap<object, { readonly disks: object; readonly all: readonly NameSpelling[] }>();
 

@@ -1,14 +1,16 @@
 /** Parses an attribute, `name = value`. */
 
+import { quorumModels } from '../schema/cluster';
 import { attributeSchema, blockSchema } from '../schema/schema';
 import type { AttributeSchema } from '../schema/types';
 import { coveringSpan, type Span } from '../span';
 import { hasTypeOf, isWrittenPlainly, standardValue } from '../spelling/values';
-import { spellingKey } from '../spelling/vocabulary';
+import { spellingKey, vocabularyOfValues } from '../spelling/vocabulary';
 import { writeName, writeString, type Token } from '../tokens';
 import type { Attribute, Value, Word } from '../tree';
 import { isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
 import { parseForeignList, startsNext, type Takes } from './foreign-list';
+import { parseNumberWithNoun } from './noun';
 import { parsePhrase } from './phrase';
 import { parseParts } from './quantity';
 import { beginsRespelledItem, respelledAttribute } from './spelling';
@@ -66,14 +68,9 @@ function parseAfterName(
   const isEmpty = startsNextAttribute(cursor);
   const schema = schemaOf(parent, name.text);
   const type = schema?.type;
-  const takes = type === undefined ? undefined : (several[type] ?? 'single');
-  const written =
-    isEmpty || (type === 'dependency' && skipListWithOr(cursor))
-      ? undefined
-      : (parseQuantity(cursor, type) ??
-        parseForeignList(cursor, parent, takes) ??
-        parseWords(cursor, parent, name.text) ??
-        withFurtherWords(cursor, parent, name.text, parseValue(cursor, `${name.text} =`)));
+  const hasValue = !isEmpty && !(type === 'dependency' && skipListWithOr(cursor));
+  const withNoun = hasValue ? parseNumberWithNoun(cursor, parent, name) : undefined;
+  const written = hasValue && !withNoun ? parseWritten(cursor, parent, name.text, type) : undefined;
   const standard = written && schema && standardValue(schema, cursor.text, written);
   for (const replacement of standard?.replacements ?? []) {
     if (standard?.value.kind === 'list') cursor.replaceReports(replacement.span);
@@ -81,7 +78,7 @@ function parseAfterName(
     cursor.respell(replacement);
   }
   if (written && !schema) acceptAnySpelling(cursor, name.text, written);
-  const value = standard?.value ?? written;
+  const value = withNoun ?? standard?.value ?? written;
   if (isEmpty) cursor.report(`Expected a value after '${name.text} ='.`, span);
   else if (value !== undefined && (isNameWrong || isSignWrong)) {
     const meant = `${name.text}${keyWord ? ` ${writeName(keyWord.text)}` : ''} =`;
@@ -97,6 +94,21 @@ function parseAfterName(
   if (value?.kind === 'string' && numeric.has(type ?? '')) cursor.replaceReports(value.span);
   const bareList = standard?.lacksBrackets ? standard.value.span : undefined;
   return { item: attribute(cursor, name, keyWord, value, sign), bareList };
+}
+
+function parseWritten(
+  cursor: Cursor,
+  parent: string | undefined,
+  name: string,
+  type: string | undefined,
+): Value | undefined {
+  const takes = type === undefined ? undefined : (several[type] ?? 'single');
+  return (
+    parseQuantity(cursor, type) ??
+    parseForeignList(cursor, parent, takes) ??
+    parseWords(cursor, parent, name) ??
+    withFurtherWords(cursor, parent, name, parseValue(cursor, `${name} =`))
+  );
 }
 
 /** The name of an unknown attribute is reported, so its value needs no quotation marks and no standard unit. */
@@ -163,10 +175,20 @@ function reportMissingQuotes(cursor: Cursor, span: Span, problem: string): void 
 
 const containsSpaces = 'needs quotation marks, because it contains spaces.';
 
+/** Reads `Node and Disk Majority`. Any other words for a quorum are read as a witness. */
+function parseModel(cursor: Cursor, parent: string | undefined): Value | undefined {
+  const start = cursor.state();
+  const phrase = parsePhrase(cursor, parent, 'keyword');
+  if (phrase && vocabularyOfValues(quorumModels).has(spellingKey(phrase.text))) return phrase;
+  cursor.restore(start);
+  return undefined;
+}
+
 /** Reads a value of several words. Only an attribute that takes a text would accept them in quotation marks. */
 function parseWords(cursor: Cursor, parent: string | undefined, name: string): Value | undefined {
   const type = typeOf(parent, name);
-  const phrase = type === undefined && namesWitness.test(name) ? undefined : parsePhrase(cursor, parent, type);
+  const phrase =
+    type === undefined && namesWitness.test(name) ? parseModel(cursor, parent) : parsePhrase(cursor, parent, type);
   if (phrase && type === 'string') reportMissingQuotes(cursor, phrase.span, containsSpaces);
   return phrase;
 }

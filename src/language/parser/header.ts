@@ -221,6 +221,9 @@ export function foreignHeader(cursor: Cursor, parent: string | undefined): Forei
   const isList = furtherNames.length > 0 && !isAttribute && (hasBrace || blockSchema(kind.text) !== undefined);
   if (!(isBlock(kind.text) || isList || (hasBrace && (parent === undefined || names.length === 0)))) return undefined;
   const body = hasBrace ? 'braces' : hasBody(cursor, parent, tokens) ? 'indented' : 'none';
+  // `quorum = X` gives a value to a block that cannot have a name.
+  if (body === 'none' && isSign(cursor.peek(1)) && blockSchema(kind.text.toLowerCase())?.label === 'none')
+    return undefined;
   const isOneName = (parts: readonly Part[]): boolean => parts.length === 1 && !isNumber(joinedText(parts));
   if (body === 'none' && ![names, ...furtherNames].every(isOneName)) return undefined;
 

@@ -1,6 +1,5 @@
 /** Checks which blocks a declaration has: their keywords, places and labels. */
 import { attributeSchema, blockSchema, mayContain } from '../../language/schema/schema';
-import type { Span } from '../../language/span';
 import { writeName } from '../../language/tokens';
 import type { Block } from '../../language/tree';
 import { capitalised, formatList, withArticle } from '../../util/text';
@@ -46,15 +45,6 @@ function reportSecond(block: Block, first: Block, reporter: Reporter): void {
   reporter.report('language/duplicate-name', message, block.header, [], [{ place, message: 'The first one is here.' }]);
 }
 
-/** In `tolerates = 1 node`, the last word is read as a block. Returns the span from the number to the end of the word. */
-function unitOfTolerates(block: Block, parent: Block | undefined, text: string): Span | undefined {
-  const before = parent?.items[parent.items.indexOf(block) - 1];
-  if (before?.kind !== 'attribute' || before.name.text !== 'tolerates' || before.value?.kind !== 'number')
-    return undefined;
-  const span = { start: before.span.end, end: block.span.end };
-  return /^ +node(?: failures?)?$/i.test(text.slice(span.start, span.end)) ? span : undefined;
-}
-
 function hasAttribute(keyword: string, name: string): boolean {
   const schema = blockSchema(keyword);
   return schema !== undefined && attributeSchema(schema, name) !== undefined;
@@ -62,13 +52,6 @@ function hasAttribute(keyword: string, name: string): boolean {
 
 function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: Reporter): void {
   const keyword = block.keyword.text;
-  const unit = unitOfTolerates(block, parent, reporter.declaration.text);
-  if (unit) {
-    const fix = reporter.replacement('Keep only the number', unit, '');
-    const message = `tolerates is a number of nodes, without a word after it. Remove '${reporter.declaration.text.slice(unit.start, unit.end).trim()}'.`;
-    reporter.report('language/unknown-block', message, block.keyword.span, [fix]);
-    return;
-  }
   const parentKeyword = parent?.keyword.text;
   const where = parentKeyword === undefined ? 'at the top of a file' : `inside ${withArticle(parentKeyword)}`;
   const what = blockSchema(keyword)

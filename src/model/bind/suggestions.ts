@@ -8,6 +8,7 @@ import type { BlockSchema } from '../../language/schema/types';
 import {
   attributeVocabulary,
   blockVocabulary,
+  booleanVocabulary,
   vocabularyOfValues,
   type Vocabulary,
 } from '../../language/spelling/vocabulary';
@@ -347,12 +348,27 @@ const valueSynonyms: Synonyms = {
   same_node: ['affinity'],
 };
 
+const activeStates: readonly string[] = ['running', 'online', 'up'];
+
+/** Returns the values that a word such as `yes` or `off` can stand for. A number can be a value of Windows. */
+function valuesForAnswer(text: string, words: readonly string[]): readonly string[] {
+  const truth = /^\d/.test(text) ? undefined : booleanVocabulary().get(text.toLowerCase());
+  if (truth === undefined) return [];
+  const active = words.find((word) => activeStates.includes(word));
+  if (active !== undefined) return truth === 'true' ? [active] : words.filter((word) => word !== active);
+  const off = words.find((word) => word === 'off' || word === 'none');
+  if (off === undefined) return [];
+  return truth === 'true' ? words.filter((word) => word !== off) : [off];
+}
+
 /** Returns the word among the valid values that was certainly meant, such as `2022` for `Windows Server 2022`. */
 export function certainValue(text: string, words: readonly string[]): string | undefined {
   const name = normalizeWord(text).replace(
     /^(?:windows|win|ws)?(?:server)?(20\d\d(?:r2)?)(?:standard|datacenter)?$/,
     '$1',
   );
+  const answers = valuesForAnswer(text, words);
+  if (answers.length === 1) return answers[0];
   return (
     findByName(name, words, vocabularyOfValues(words), valueSynonyms) ??
     correctedSpelling(text.replaceAll(' ', '_'), words)
@@ -388,6 +404,8 @@ export function longerOrShorterWords(name: string, words: readonly string[]): re
 
 /** Guesses a value: returns the valid ones that have the most parts in common with a text, as `parity` and `dual_parity` do. */
 export function similarValues(text: string, words: readonly string[]): readonly string[] {
+  const answers = valuesForAnswer(text, words);
+  if (answers.length > 0) return answers;
   const parts = new Set(partsOf(text));
   const commonParts = (word: string): number => word.split('_').filter((part) => parts.has(part)).length;
   const most = Math.max(1, ...words.map(commonParts));

@@ -97,6 +97,7 @@ function blockWithPath({ name, value }: Attribute, block: Block, reporter: Repor
   const keyword = certainBlock(name.text, block.keyword.text);
   if (keyword === undefined || blockSchema(keyword)?.label.endsWith('path') !== true) return undefined;
   const hint = ` Write ${keyword} "PATH", without '='.`;
+  if (value?.kind === 'number' && keyword === 'vhd') return undefined;
   if (value?.kind !== 'string' && value?.kind !== 'name') return { hint };
   const isLetter = keyword === 'volume' && /^[a-z]$/i.test(value.text);
   if (!isLetter && !/[:\\/]/.test(value.text)) return { hint };

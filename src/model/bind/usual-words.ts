@@ -21,6 +21,9 @@ export type Rewrite =
   | 'network name'
   | 'disks'
   | 'vhd'
+  | 'virtual switches'
+  | 'state'
+  | 'auto start'
   | 'passthrough disks'
   | 'replicas'
   | 'owner'
@@ -507,6 +510,19 @@ export const writtenOtherwise: readonly Row[] = [
     words: 'autostart automaticstartaction',
     advice:
       'The cluster starts a virtual machine in a group block by itself, unless the group has priority = no_auto_start.',
+    rewrite: 'auto start',
+  },
+  {
+    parents: ['group'],
+    words: 'autostart',
+    advice: 'The cluster starts a role by itself, unless it has priority = no_auto_start.',
+    rewrite: 'auto start',
+  },
+  {
+    parents: ['virtual_machine'],
+    words: 'running isrunning poweredon started',
+    advice: 'Write state = running, off or saved.',
+    rewrite: 'state',
   },
   {
     parents: ['virtual_machine'],
@@ -524,10 +540,12 @@ export const writtenOtherwise: readonly Row[] = [
     parents: ['virtual_machine'],
     words: 'network networks nic nics adapter networkadapter vnic switch',
     advice: 'List its virtual switches in virtual_switches = […], here and in their networks.',
+    rewrite: 'virtual switches',
   },
   {
     parents: ['virtual_machine'],
-    words: 'disks vhds storage csv datastore volume volumes lun disksize newvhdsizebytes',
+    words: `disk disks vhd vhdx vhds hdd harddisk osdisk systemdisk datadisk datadisks storage csv datastore volume
+      volumes lun disksize vhdsize newvhdsizebytes`,
     advice: 'Write vhd "PATH" { size = … } for each disk. The path says which volume it is on.',
     rewrite: 'vhd',
   },

@@ -23,7 +23,7 @@ type Transferred<T> = T extends Place
       : T;
 
 /** A finding as plain data. */
-export type TransferredFinding = Transferred<Omit<Finding, 'cause'>>;
+export type TransferredFinding = Transferred<Omit<Finding, 'cause' | 'standsFor'>>;
 
 function transferPlace({ bound }: Design, { declaration, span }: Place): TransferredPlace {
   return { position: bound.findIndex((one) => one.declaration === declaration), ...span };

@@ -148,7 +148,7 @@ it.each([
   [{ more: pool('drives = 6 x 4TB  drive_size = 2TB') }, 'Write drive_size and drive_type', []],
   [{ more: 'network N { subnet = "10.1.0.0/16"  mask = "255.255.255.0" }' }, 'length of the prefix', []],
   [{ more: 'network N { subnet = "10.1.0.0"  mask = "255.0.255.0" }' }, 'length of the prefix', []],
-  [{ more: machine('  dynamic_memory = true') }, 'written as minimum_memory', []],
+  [{ more: machine('  dynamic_memory = true') }, 'written as minimum_memory', ['Write minimum_memory = 512MB, maximum_memory = 1GB (the range is a guess)']],
   [{ more: 'volume "E:"' }, 'Put it inside a disk.', []],
   [{ more: 'nic N' }, 'an adapter inside a node', []],
   [{ more: 'group G { name = SQL01 }' }, 'clients use is a network_name', ['Change to a network_name']],

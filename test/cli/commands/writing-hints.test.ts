@@ -40,3 +40,11 @@ it('fix announces no choice if only an editor can apply it', async () => {
   expect(stdout).toContain('Left to correct by hand: 1 error.');
   expect(stdout).not.toContain('--apply');
 });
+
+it('counts and lists each spelling of a large file', async () => {
+  const servers = Array.from({ length: 1001 }, (_, index) => `Server S${index}\n`);
+  const large = soundDesign + servers.join('');
+  expect((await run(['check', '-'], large)).stdout).toContain('Not listed: 1,001 nonstandard spellings.');
+  expect((await run(['check', '-', '--verbose'], large)).stdout.match(/language\/spelling/g)).toHaveLength(1001);
+  expect((await run(['fix', '-'], large)).stdout).toContain(': Rewrite 1,001 nonstandard spellings\n');
+});

@@ -10,10 +10,11 @@ import type { ClusterNode } from '../../../model/elements';
 import { elementKinds, namespaces as allNamespaces, type Namespace } from '../../../model/kinds';
 import { findQualifiedShare } from '../../../model/share-names';
 import type { Ref } from '../../../model/values';
-import { ofEach, concatenated } from '../../../util/arrays';
+import { ofEach, concatenated, distinct, sumBy } from '../../../util/arrays';
 import { memoize } from '../../../util/memoize';
 import { meansAll } from '../../intended/words';
 import { foreignParts } from './action-parts';
+import { matchQualifiedName, withoutDomain } from './qualified-names';
 import { isMisspeltName, nearest, formatList } from '../../../util/text';
 import { writeTerm } from '../../edits/dependency';
 import { insertAfter, plainLines, writtenValue } from '../../edits/new-blocks';
@@ -23,7 +24,7 @@ import { danglingKey } from '../../facts/names';
 import type { Checked } from '../../facts/types';
 import { dependencyTermsOf } from '../../queries/dependencies';
 import { machinesIn } from '../../queries/elements';
-import { danglingIn, firstNamed, spellingsOf, type Reference } from '../../queries/names';
+import { danglingIn, firstNamed, spellingsOf, type NameSpelling, type Reference } from '../../queries/names';
 import { attributeAt, hasSyntaxErrors } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
 import type { DeclarationRule, Found } from '../../rule';
@@ -63,13 +64,14 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
   }
   const misuse = describeMisuse(design, reference);
   if (misuse !== undefined) return { message: misuse, place: ref.place };
-  const { meant, isSure } = suggestion(design, reference);
+  const { meant, isSure, alike = [], isDeclared = false } = suggestion(design, reference);
   const hint = meant === undefined ? howToDeclare(reference) : ` Did you mean ${meant}?`;
   const locations = namespaces.every(isLocation) ? namespaces.flatMap((kind) => spellingsOf(design.cluster, kind)) : [];
-  const others = [
+  const others = distinct([
+    ...alike,
     ...freeDisks(design, reference, meant),
     ...locations.map(({ name }) => name).filter((name) => name !== meant),
-  ];
+  ]);
   return {
     message: `${what} is named ${ref.name}.${hint}`,
     place: ref.place,
@@ -77,7 +79,7 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
       ...(meant === undefined ? [] : [rename(bound, design, reference, meant, isSure)]),
       ...others.slice(0, maxOffered).map((name) => rename(bound, design, reference, name, false)),
       // A third site that was not meant would make a witness in one of the two look safe.
-      ...kindsToDeclare(reference).flatMap((kind) =>
+      ...(isDeclared ? [] : kindsToDeclare(reference)).flatMap((kind) =>
         declare(design, reference, kind, meant === undefined && locations.length < 2),
       ),
     ],
@@ -201,6 +203,10 @@ interface Suggestion {
   readonly meant: string | undefined;
   /** False for HV-04 if there are HV-01 and HV-02: that is another element rather than a typing error. */
   readonly isSure: boolean;
+  /** Further names that fit as well. */
+  readonly alike?: readonly string[];
+  /** Whether the element is declared under a name with another domain or path. */
+  readonly isDeclared?: boolean;
 }
 
 const none: Suggestion = { meant: undefined, isSure: true };
@@ -208,17 +214,35 @@ const none: Suggestion = { meant: undefined, isSure: true };
 function suggestion(design: Checked, reference: Reference): Suggestion {
   const { cluster, facts } = design;
   const { ref, namespaces, attribute } = reference;
-  const all = namespaces.flatMap((namespace) => spellingsOf(cluster, namespace));
-  if (all.length === 0) return none;
+  const declared = namespaces.map((namespace) => spellingsOf(cluster, namespace));
+  const count = sumBy(declared, ({ length }) => length);
+  if (count === 0) return none;
+  const isAllowed = ({ key, kind }: NameSpelling): boolean =>
+    (attribute !== 'configuration' || kind === configurationKind) &&
+    (!isDiskLabel(attribute) || isForGroups(design, key));
+  const usedNames = (): ReadonlySet<string> =>
+    new Set([...(attribute === undefined ? [] : facts.takenValues(attribute)), ...namesBeside(reference)]);
+  const qualified = matchQualifiedName(ref.name, declared, isAllowed);
+  if (qualified) {
+    const [meant = '', ...alike] = qualified.names;
+    const isSure = qualified.isCertain && alike.length === 0 && !usedNames().has(meant.toLowerCase());
+    return { meant, isSure, alike, isDeclared: qualified.isDeclared };
+  }
   const before = orderOf(facts.dangling(danglingKey(reference))).get(ref.place.span) ?? 0;
-  if (before * all.length > maxComparisons) return none;
-  const used = new Set([...(attribute === undefined ? [] : facts.takenValues(attribute)), ...namesBeside(reference)]);
-  const candidates = all
-    .filter((one) => !used.has(one.key) && (attribute !== 'configuration' || one.kind === configurationKind))
-    .filter((one) => !isDiskLabel(attribute) || isForGroups(design, one.key));
-  const names = [...new Set(candidates.map((one) => one.name))];
-  const meant = nearest(ref.name, names);
-  return meant === undefined ? none : { meant, isSure: isMisspeltName(ref.name, meant, names) };
+  if (before * count > maxComparisons) return none;
+  const used = usedNames();
+  const candidates = declared.flat().filter((one) => isAllowed(one) && !used.has(one.key));
+  return nearestName(ref.name, distinct(candidates.map(({ name }) => name)));
+}
+
+/** A common domain does not make two names similar. */
+function nearestName(written: string, names: readonly string[]): Suggestion {
+  const short = withoutDomain(written);
+  const shortNames = short === written ? names : names.map(withoutDomain);
+  const nearestShort = nearest(short, shortNames);
+  if (nearestShort === undefined) return none;
+  const [meant, ...alike] = names.filter((_, index) => shortNames[index] === nearestShort);
+  return { meant, alike, isSure: alike.length === 0 && isMisspeltName(short, nearestShort, shortNames) };
 }
 
 /**
