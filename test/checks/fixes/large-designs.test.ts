@@ -1,17 +1,28 @@
 /** The work of `fixAll` grows with the design, and not with its square. */
-import { afterEach, expect, it, vi } from 'vitest';
-import * as validation from '../../../src/checks/fix-validation';
-import * as parser from '../../../src/language/parser/parse';
-import { fixText } from '../support';
+import { expect, it } from 'vitest';
+import { fixAll } from '../../../src/checks/fix';
+import { createDocument, type Document } from '../../../src/language/document';
 import { design } from './typed-design';
 
-afterEach(() => {
-  vi.restoreAllMocks();
-});
+const count = 200;
 
-function withRoles(count: number, role: string): string {
+function withRoles(role: string): string {
   const roles = Array.from({ length: count }, (_, index) => role.replaceAll('NAME', `V${index}`));
   return design({ more: roles.join('\n') });
+}
+
+/** Fixes a text, and counts the changes of its document. Each parses the declarations that it changes. */
+function fixCountingChanges(text: string) {
+  let changes = 0;
+  const counting = (document: Document): Document => ({
+    ...document,
+    change: (range, newText) => {
+      changes += 1;
+      return counting(document.change(range, newText));
+    },
+  });
+  const { documents, applied } = fixAll([counting(createDocument('test.hacluster', text))]);
+  return { text: documents[0]?.text(), fixes: applied.length, changes };
 }
 
 const meant = 'group NAME { owner = HV1  virtual_machine NAME { memory = 32MB  processors = 1 } }';
@@ -21,22 +32,12 @@ it.each([
   ['Role NAME { owner = HV1  VM NAME { RAM = 32 MB  processors = 1 } }', 1, 3],
   ['group NAME { owner = HV1  virtual_machine NAME { memory = 32MB  processors = 1 core } }', 1, 1],
   ['group NAME { owner = HV1.example.com  virtual_machine NAME { memory = 32MB  processors = 1 } }', 2, 2],
-])('%s takes %i rounds, and is parsed once in each', (role, rounds, fixesInRole) => {
-  const count = 200;
-  const trials = vi.spyOn(validation, 'haveFixesWorked');
-  const parses = vi.spyOn(parser, 'parseDeclaration');
-  const { text, applied } = fixText(withRoles(count, role));
-  expect(text).toBe(withRoles(count, meant));
-  expect(applied).toHaveLength(count * fixesInRole);
-  expect(trials).toHaveBeenCalledTimes(rounds);
-  const otherDeclarations = 20;
-  expect(parses.mock.calls.length).toBeLessThan(count * (1 + rounds) + otherDeclarations);
+])('%s is fixed in all roles with %i changes', (role, changes, fixesInRole) => {
+  expect(fixCountingChanges(withRoles(role))).toEqual({ text: withRoles(meant), fixes: count * fixesInRole, changes });
 });
 
 it('parses a block once for many fixes in it', () => {
-  const machines = Array.from({ length: 200 }, (_, index) => `  virtual_machine V${index} { RAM = 32MB }\n`);
-  const parses = vi.spyOn(parser, 'parseDeclaration');
-  expect(fixText(design({ more: `group G {\n${machines.join('')}}` }), 'language/spelling').applied).toHaveLength(200);
-  const parsed = parses.mock.calls.filter(([, text]) => text.startsWith('group G'));
-  expect(parsed).toHaveLength(2);
+  const machines = Array.from({ length: count }, (_, index) => `  virtual_machine V${index} { RAM = 32MB }\n`);
+  const text = design({ more: `group G {\n${machines.join('')}}` });
+  expect(fixCountingChanges(text)).toEqual({ text: text.replaceAll('RAM', 'memory'), fixes: count, changes: 1 });
 });
