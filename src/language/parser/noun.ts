@@ -1,5 +1,6 @@
 /** Reads a number together with a word for what it counts or numbers: `4 cores`, `16 GB RAM`, `Gen2`. */
 
+import { distinct } from '../../util/arrays';
 import { attributeSchema, blockSchema } from '../schema/schema';
 import type { AttributeSchema } from '../schema/types';
 import type { Span } from '../span';
@@ -7,6 +8,7 @@ import { readQuantity } from '../spelling/values';
 import { spellingKey } from '../spelling/vocabulary';
 import type { NumberValue, Word } from '../tree';
 import { onSameLine, type Cursor } from './cursor';
+import { respelledAttribute } from './spelling';
 
 /** Words in the singular, by `attribute` or `block.attribute`. They say nothing that the attribute does not. */
 type Nouns = Readonly<Record<string, string>>;
@@ -44,13 +46,17 @@ const nounsBefore: Nouns = { generation: 'generation gen g', lun: 'lun', auto_ba
 /** The statement ends, or the next one begins. A noun before `=`, `{` or a name is the first word of that one. */
 const endOfValue = String.raw`(?=[ \t]*(?:[;,}#\r\n]|/[/*]|$)|[ \t]{2,}[a-z]| [\w-]+ *=)`;
 
+function anyOf(nouns: Nouns): string {
+  return distinct(Object.values(nouns).flatMap((words) => words.split(' '))).join('|');
+}
+
 const numberThenNoun = new RegExp(
-  String.raw`(?<quote>"?)(?<figure>\d+(?: ?[mgt]b)?) ?(?<noun>[a-z]+(?: [a-z]+)?)\k<quote>${endOfValue}`,
+  String.raw`(?<quote>"?)(?<figure>\d+(?: ?[mgt]b)?) ?(?<noun>(?:[a-z]+ )?(?:${anyOf(nounsAfter)})s?)\k<quote>${endOfValue}`,
   'diy',
 );
 
 const nounThenNumber = new RegExp(
-  String.raw`(?<quote>"?)(?<noun>[a-z]+)[ _-]?(?<figure>\d+)\k<quote>${endOfValue}`,
+  String.raw`(?<quote>"?)(?<noun>${anyOf(nounsBefore)})[ _-]?(?<figure>\d+)\k<quote>${endOfValue}`,
   'diy',
 );
 
@@ -75,6 +81,12 @@ function attributesFor(noun: string, nouns: Nouns, keyword: string): readonly st
   return Object.keys(blockSchema(keyword)?.attributes ?? {}).filter((name) =>
     (nouns[`${keyword}.${name}`] ?? nouns[name])?.split(' ').includes(singular),
   );
+}
+
+/** In `drives = 6 drive size = 1TB`, the word after the number begins the next attribute. */
+function containsNextName(cursor: Cursor, keyword: string, { end }: Span): boolean {
+  for (let at = 1; cursor.peek(at).start < end; at += 1) if (respelledAttribute(cursor, keyword, at)) return true;
+  return false;
 }
 
 function takesNoun({ type }: AttributeSchema): boolean {
@@ -104,7 +116,7 @@ export function parseNumberWithNoun(cursor: Cursor, keyword: string | undefined,
   if (own ? !takesNoun(own) : first.kind !== 'number') return undefined;
   const after = matchNoun(numberThenNoun, cursor.text, first.start);
   const found = after ?? matchNoun(nounThenNumber, cursor.text, first.start);
-  if (!found) return undefined;
+  if (!found || containsNextName(cursor, keyword, found.span)) return undefined;
 
   const meant = attributeMeant(found.noun, after ? nounsAfter : nounsBefore, keyword, name.text);
   const isOwn = meant === name.text;

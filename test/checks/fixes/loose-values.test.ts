@@ -87,6 +87,11 @@ it.each([
   expect(offered(design({ cluster: settings, more: 'server "fs.example.com"' }))).toEqual(titles);
 });
 
-it.each(['processors = 4 generation = 2', 'guest_os = "4 cores"', 'description = Gen2'])('%s has no noun', (text) => {
+it.each([
+  'processors = 4 generation = 2',
+  'processors = 4 processor compatibility = true',
+  'guest_os = "4 cores"',
+  'description = Gen2',
+])('%s has no noun', (text) => {
   expect(errorsOf(machine(text))).toEqual([]);
 });
