@@ -1,5 +1,7 @@
 /** The column names and units of inventories. To read one more spelling of a column, add it to a table here. */
 
+import { standardUnit } from '../../../language/schema/units';
+
 /** Units of sizes, each 1024 times the one before it. */
 export const inventoryUnits = ['bytes', 'KB', 'MB', 'GB', 'TB'] as const;
 export type InventoryUnit = (typeof inventoryUnits)[number];
@@ -377,8 +379,8 @@ export interface ColumnHeader {
 /** Returns the unit that a text such as `GiB`, `G` or the French `Go` stands for. All are binary, as in Windows and VMware. */
 export function unitNamed(text: string): InventoryUnit | undefined {
   if (/^bytes?$/i.test(text)) return 'bytes';
-  const prefix = /^([KMGT])(?:i?B|Bytes?|i?o)?$/i.exec(text)?.[1]?.toUpperCase();
-  return inventoryUnits.find((unit) => unit === `${prefix ?? ''}B`);
+  const standard = standardUnit('size', text.replace(/(?<=^.)(?:bytes?|i?o)$/i, 'B'));
+  return inventoryUnits.find((unit) => unit === standard);
 }
 
 const unitAtEnd = /^(.+?)(?:in)?([kmgt]i?b|bytes)$/;
