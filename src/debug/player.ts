@@ -5,7 +5,7 @@ import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { Cluster } from '../model/cluster';
 import { formatDuration } from '../model/duration';
 import { phaseStop } from '../presentation/timeline/phases';
-import { changedActionStop, type LaunchSettings } from '../protocol/simulation';
+import { changedRunStop, type LaunchSettings } from '../protocol/simulation';
 import type { ActionChange, RunPosition } from '../protocol/timeline';
 import { sharedSteps } from '../run/history';
 import type { RunInput } from '../run/input';
@@ -232,7 +232,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       runAgain(settingsToRepeat(requireLoaded().playback), done, () => {
         const { recording, settings, steps } = requireLoaded().playback;
         const last = playbackAt(recording, settings, { step: steps });
-        pauseAt(last, stopInfoAt(last, undefined), isInBackground);
+        pauseAt(last, { ...stopInfoAt(last, undefined), reason: changedRunStop }, isInBackground);
       });
     },
     begin: () => {
@@ -281,7 +281,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       simulateWith(input, done, (next) => {
         // Without its last action, a run can end before the events that only repeat.
         const kept = run.events.findLastIndex(({ time_ms }) => time_ms < from_ms && time_ms <= next.end_ms) + 1;
-        replaceRun(next, kept, { step: next.events.length }, changedActionStop);
+        replaceRun(next, kept, { step: next.events.length }, changedRunStop);
       });
     },
     noteTextChange: () => {

@@ -35,6 +35,11 @@ export interface KeepMessage {
   readonly state: object;
 }
 
+/** Ctrl+Z was pressed outside a text field, in a page that has no use of its own for it. */
+export interface UndoKeyMessage {
+  readonly type: 'undoKey';
+}
+
 /** Asks the extension to show a line of a design, from 0. */
 export interface PlaceMessage {
   readonly type: 'place';

@@ -152,10 +152,14 @@ export type ToPropertiesPage =
   | {
       readonly type: 'form';
       readonly id: number;
+      /** Counts the edits of the design that were not made in a form. */
+      readonly revision: number;
       readonly form: Form | FormRefusal;
       readonly focus: string | undefined;
       readonly canGoBack: boolean;
     }
+  /** The selection has changed, and the next form will replace the one that is shown. */
+  | { readonly type: 'outdated' }
   | { readonly type: 'files'; readonly unsaved: readonly string[]; readonly canUndo: boolean }
   /** Answers the message with this number, after the form that shows its result. */
   | { readonly type: 'done'; readonly request: number; readonly refusal: FormRefusal | undefined };
@@ -167,10 +171,13 @@ export type FormAction =
   | { readonly type: 'new'; readonly kind: string }
   | { readonly type: 'back' | 'undo' | 'save' };
 
-/** `id` is that of the form in which the user did it. The view may already show another. */
+/** `id` and `revision` are those of the form in which the user did it. The view may already show another. */
 export interface FromPropertiesPage {
   readonly type: 'action';
   readonly id: number;
+  readonly revision: number;
+  /** Whether the user has ended the typing by leaving the view, which may have selected another element. */
+  readonly isLeaving: boolean;
   readonly request: number;
   readonly action: FormAction;
 }

@@ -93,8 +93,8 @@ export const textChangedEvent = 'hacluster/textChanged';
 /** Custom event of a session: the user has added, changed or removed an action. The body is a `LaunchActions`. */
 export const actionsChangedEvent = 'hacluster/actionsChanged';
 
-/** The reason of the stop that follows the custom request `changeAction`. */
-export const changedActionStop = 'changed action';
+/** The reason of the stop that follows the custom requests `changeAction` and `repeat`. */
+export const changedRunStop = 'changed run';
 
 /**
  * Answer to the custom request `why`. Its arguments are { subject } or { source, line } with the line from 0; without

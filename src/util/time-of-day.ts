@@ -4,3 +4,5 @@
 export function readTimeOfDay(text: string): string | undefined {
   return /^(?:[01]?\d|2[0-3]):[0-5]\d$/.test(text) ? text.padStart(5, '0') : undefined;
 }
+
+export const timeOfDayAdvice = 'Enter the start as hours and minutes, such as 20:30.';

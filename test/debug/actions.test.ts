@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { actionRows } from '../../src/presentation/timeline/actions';
 import { describeRun } from '../../src/presentation/timeline/story';
+import { changedRunStop } from '../../src/protocol/simulation';
 import { twoWay } from '../simulation/pool-design';
 import { sessionOver, uri, type SessionClient, type Surroundings } from './session-client';
 
@@ -145,6 +146,12 @@ describe('running again', () => {
     text = design.replace('at 0s', 'at 7s');
     session.ask('restart');
     expect(shown(session).actions).toEqual(['7s fail node A', repair]);
+  });
+
+  it('reports a repeated run with the stop that leaves the focus where it is', () => {
+    const session = started({ faults: [fail] });
+    session.ask('repeat');
+    expect(session.events('stopped').at(-1)?.body).toMatchObject({ reason: changedRunStop });
   });
 
   it('follows a launch configuration that names other actions now', () => {

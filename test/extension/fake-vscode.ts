@@ -99,7 +99,9 @@ export const workbench = {
   commands: new Map<string, (given: unknown) => Promise<unknown>>(),
   serializers: new Map<string, Serializer>(),
   mcpProviders: new Map<string, { provideMcpServerDefinitions(): Promise<unknown> }>(),
+  views: new Map<string, { resolveWebviewView(view: FakePanel): void }>(),
   documentClosed: createEvent(),
+  documentChanged: createEvent(),
 };
 
 function register<T>(all: Map<string, T>): (id: string, item: T) => { dispose(): void } {
@@ -147,6 +149,9 @@ const decode = (bytes: Uint8Array, encoding: string): string =>
 
 export const workspace = {
   onDidCloseTextDocument: workbench.documentClosed.on,
+  onDidChangeTextDocument: workbench.documentChanged.on,
+  onDidOpenTextDocument: createEvent().on,
+  onDidSaveTextDocument: createEvent().on,
   get textDocuments() {
     return desktop.documents;
   },
@@ -154,7 +159,6 @@ export const workspace = {
     return desktop.folders.map(folderOf);
   },
   /** Like VS Code, it returns a known document with its own URI, whatever the case of the given one. */
-  onDidChangeTextDocument: () => ({ dispose: () => undefined }),
   openTextDocument: (given: Uri | { readonly content: string }, { encoding = 'utf8' } = {}) => {
     const uri = given instanceof Uri ? given : Uri.parse('untitled://new');
     const known = desktop.documents.find((one) => one.uri.toString().toLowerCase() === uri.toString().toLowerCase());
@@ -182,7 +186,9 @@ export const commands = {
   executeCommand: (command: string) => called(command, undefined),
 };
 export const window = {
-  tabGroups: { all: [], activeTabGroup: {} },
+  tabGroups: { all: [], activeTabGroup: {}, onDidChangeTabs: createEvent().on },
+  onDidChangeActiveTextEditor: createEvent().on,
+  registerWebviewViewProvider: register(workbench.views),
   registerWebviewPanelSerializer: register(workbench.serializers),
   createWebviewPanel: (): FakePanel => {
     const panel = new FakePanel();
@@ -190,11 +196,14 @@ export const window = {
     return panel;
   },
   showInformationMessage: (_message: string, button: string) => called(button, button),
+  showWarningMessage: (message: string) => called(message, undefined),
   showWorkspaceFolderPick: () =>
     Promise.resolve(desktop.selected === undefined ? undefined : folderOf(desktop.selected)),
   showTextDocument: () => Promise.resolve(),
   showErrorMessage: (message: string): Promise<unknown> => Promise.resolve(workbench.errors.push(message)),
 };
+export const languages = { onDidChangeDiagnostics: createEvent().on };
+export const debug = { onDidTerminateDebugSession: createEvent().on };
 export const lm = { registerMcpServerDefinitionProvider: register(workbench.mcpProviders) };
 export class McpStdioServerDefinition {
   constructor(

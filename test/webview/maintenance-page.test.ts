@@ -39,6 +39,20 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
     expect(await overflowOf(page)).toBe(0);
   });
 
+  it.each([
+    ['number', '0', 'Type a number from 0.1 to 10,080.'],
+    ['number', '', 'Type a number from 0.1 to 10,080.'],
+    ['text', '25:00', 'Enter the start as hours and minutes, such as 20:30.'],
+  ])('refuses the %s “%s” at its field, and saves no checklist', async (type, text, message) => {
+    const page = await open();
+    await page.locator(`.assumptions input[type=${type}]`).fill(text);
+    await page.keyboard.press('Enter');
+    await page.getByText(/^Save Checklist/).click();
+    expect(await page.locator('.assumptions [role=alert]').allInnerTexts()).toEqual([message]);
+    await screenshot(page, 'maintenance-refused');
+    expect(await lastSent(page)).toEqual({ type: 'ready' });
+  });
+
   it('draws each interruption of a role within the maintenance of its node', async () => {
     const page = await open();
     expect(await page.locator('.interrupted-role').allTextContents()).toEqual(['BUILD-01 twice 6 min 53 s']);

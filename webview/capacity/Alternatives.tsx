@@ -68,8 +68,9 @@ function OtherSize({ values, change }: PartProps): VNode {
         unit=""
         usual="enough"
         range={[1, 1024]}
+        isWhole
         value={otherCores}
-        onChange={(cores) => choose(otherMemory, cores && Math.floor(cores))}
+        onChange={(cores) => choose(otherMemory, cores)}
       />
     </div>
   );

@@ -67,13 +67,13 @@ function Fields({ hosts, act }: PartProps & { readonly hosts: CapacityHosts }): 
 
 /** Shows what is needed first, and the other answers as they arrive. */
 export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
-  const [shown, change] = usePlan(host);
+  const [shown, change, perform] = usePlan(host);
   const { answers, stages, isWorking, values = {} } = shown;
   const { more, hosts, alternatives } = answers;
   const parts: PartProps = {
     values,
     change,
-    act: (action, typed) => host.send({ type: 'act', action, ...(typed !== undefined && { typed }) }),
+    act: (action, typed) => perform({ action, ...(typed !== undefined && { typed }) }),
   };
   const isListed = stages.alternatives === 'complete';
   const listed = useLastComplete(alternatives, isListed);

@@ -15,9 +15,10 @@ export function Drives({ form, act }: PartProps & { readonly form: DrivesForm })
         unit=""
         usual="enough"
         range={[1, 1000]}
+        isWhole
         value={count}
         waits
-        onChange={(typed) => act('setDrives', typed && Math.floor(typed))}
+        onChange={(typed) => act('setDrives', typed)}
       />
       <OptionalNumber
         label="Size on the label"

@@ -37,7 +37,7 @@ export function More({ part, values, change, act }: PartProps & { readonly part:
             label="Memory of each"
             unit="GB"
             value={memory}
-            max={maxMemory}
+            range={[0.1, maxMemory]}
             onChange={(vmMemory) => change({ vmMemory, vmProcessors: undefined })}
           />
         </div>

@@ -1,7 +1,7 @@
 /** The row of controls: the views, the search, and what can be done with a design. */
 
 import type { VNode } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Diagram, ViewName } from '../../src/protocol/diagram';
 import { Menu, type MenuItem } from '../shared/Menu';
 import { Button, IconButton } from '../shared/controls';
@@ -63,7 +63,7 @@ export function SearchField({ search, diagram, scrolling, act }: SearchFieldProp
   const matches = matchingShapes(diagram?.shapes ?? []);
   const count = diagram?.matches ?? 0;
   const first = matches[0]?.id;
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (search === '') input.current?.focus();
     setPosition(-1);
   }, [search]);

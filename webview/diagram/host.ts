@@ -40,7 +40,7 @@ export function connectHost(): PanelHost {
   let about: ShownVersion = { version: null, run: null };
   /** The element that had the focus when the user asked for a step. */
   let focused: Element | null = null;
-  window.addEventListener('keydown', () => (focused = document.activeElement));
+  window.addEventListener('keydown', () => (focused = document.activeElement), { capture: true });
   page.listen((message) => {
     if (message.type === 'diagram') about = { version: message.version, run: message.currentStep?.run ?? null };
     // After each step, the debugger moves the focus to the editor.

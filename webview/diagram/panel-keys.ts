@@ -32,13 +32,11 @@ export function usePanelKeys(state: PanelState, act: Act, send: SendFromPanel, c
         event.preventDefault();
         act({ type: 'search', search: '' });
       } else if (isShortcut(event, 'c') && !isField && !getSelection()?.toString()) {
-        // VS Code would copy too.
-        event.stopPropagation();
         event.preventDefault();
         copyPicture();
       } else if (event.key === 'Escape' && (!isField || target.closest('.search'))) goBack(state, act, send);
     };
-    document.addEventListener('keydown', onKeyDown);
-    return () => document.removeEventListener('keydown', onKeyDown);
+    document.documentElement.addEventListener('keydown', onKeyDown);
+    return () => document.documentElement.removeEventListener('keydown', onKeyDown);
   });
 }

@@ -41,7 +41,7 @@ export function trackDrag(down: PointerEvent, drawing: Element, { onMove, onEnd 
   window.addEventListener('pointermove', move, options);
   window.addEventListener('pointerup', release, options);
   window.addEventListener('pointercancel', release, options);
-  window.addEventListener('keydown', cancel, options);
+  window.addEventListener('keydown', cancel, { ...options, capture: true });
 }
 
 /** A finger scrolls by itself. */

@@ -116,14 +116,14 @@ function tierLinkOf({ firstTiers, tiers }: FailuresAnswer): string | undefined {
 }
 
 export function FailuresPage({ host }: { readonly host: FailuresHost }): VNode {
-  const [shown, change] = usePlan(host);
+  const [shown, change, perform] = usePlan(host);
   const { isWorking, isStopped, refused, stages } = shown;
   const answer = refused === undefined ? shown.answers.failures : undefined;
   const calculation = stages.failures === undefined || isStopped ? undefined : shown.calculation;
   // An answer that is outdated keeps the stage that it had.
   const isChecked = useLastComplete(stages.failures, stages.failures !== undefined) === 'complete';
   const checked = useLastComplete(answer, isChecked);
-  const act: Act = (action, ...texts) => host.send({ type: 'act', action, texts });
+  const act: Act = (action, ...texts) => perform({ action, texts });
 
   /** Undefined while the field for the search is hidden. */
   const [words, setWords] = useState<string>();

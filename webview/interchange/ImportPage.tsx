@@ -4,6 +4,7 @@ import { useRef, useState } from 'preact/hooks';
 import type { ImportChoices, ImportReview } from '../../src/protocol/interchange';
 import { formatCount } from '../../src/util/text';
 import { Button, LinkButton } from '../shared/controls';
+import { focusRefusedField, useDelay } from '../shared/Field';
 import { Fold } from '../shared/Fold';
 import { Icon } from '../shared/icons';
 import { Notice, VerdictLine } from '../shared/parts';
@@ -11,6 +12,9 @@ import { CommaChoice, CommaQuestion } from './Commas';
 import { useContent, type PageProps, type SendFromPage } from './content';
 import { Preview, type ShownLine } from './Preview';
 import { RadioCard, ExcludeField, NewClusterFields, NodeFields, TargetFields } from './choices';
+
+/** How long to wait after a keystroke before the fields are sent. */
+const typingPause_ms = 400;
 
 const headings = [
   ['failed', 'At the moment'],
@@ -111,17 +115,22 @@ interface ReviewProps {
   readonly review: ImportReview;
   readonly choices: ImportChoices;
   readonly send: SendFromPage;
+  readonly sendAfterPause: SendFromPage;
   readonly show: (line: number) => void;
 }
 
-function Review({ review, choices, send, show }: ReviewProps): VNode {
+function Review({ review, choices, send, sendAfterPause, show }: ReviewProps): VNode {
   const { cluster, clusters, current, verdict, notes, unmatched, totals, remarks } = review;
   // The newest choices, which the page may not show yet.
   const newest = useRef(choices);
-  const choose = (changes: Partial<ImportChoices>): void => {
-    newest.current = { ...newest.current, ...changes };
-    send({ type: 'choose', choices: newest.current });
-  };
+  const chooseWith =
+    (sendChoices: SendFromPage) =>
+    (changes: Partial<ImportChoices>): void => {
+      newest.current = { ...newest.current, ...changes };
+      sendChoices({ type: 'choose', choices: newest.current });
+    };
+  const choose = chooseWith(send);
+  const chooseTyped = chooseWith(sendAfterPause);
   return (
     <div class="sheet">
       {current && (
@@ -160,7 +169,7 @@ function Review({ review, choices, send, show }: ReviewProps): VNode {
             </li>
           ))}
         </ul>
-        <ExcludeField chosen={choices.exclude} choose={(exclude) => choose({ exclude })} />
+        <ExcludeField chosen={choices.exclude} choose={(exclude) => chooseTyped({ exclude })} />
         <Notes texts={unmatched === null ? [] : [unmatched]} icon="warning" />
         <TargetFields key={review.columns.join()} review={review} choose={choose} />
       </section>
@@ -172,9 +181,9 @@ function Review({ review, choices, send, show }: ReviewProps): VNode {
         key={`nodes of ${cluster}`}
         review={review}
         chosen={choices.hosts}
-        choose={(hosts) => choose({ hosts })}
+        choose={(hosts) => chooseTyped({ hosts })}
       />
-      <NewClusterFields key={`name of ${cluster}`} review={review} choose={choose} />
+      <NewClusterFields key={`name of ${cluster}`} review={review} choose={choose} chooseTyped={chooseTyped} />
       <Remarks remarks={remarks} show={show} />
       {!review.canChooseStorage && (
         <p class="quiet">Importing a real cluster is a preview: it has not run on Windows yet.</p>
@@ -186,7 +195,12 @@ function Review({ review, choices, send, show }: ReviewProps): VNode {
 /** Shows what the files contain and what is missing, before a design is made from them. */
 export function ImportPage(props: PageProps): VNode {
   const { content, isWorking, refused, asksForCommas } = useContent(props, 'review');
-  const send: SendFromPage = (message) => props.host.send(message);
+  const typing = useDelay(typingPause_ms);
+  const sendAfterPause: SendFromPage = (message) => typing.schedule(() => props.host.send(message));
+  const send: SendFromPage = (message) => {
+    typing.flush();
+    props.host.send(message);
+  };
   const [shown, setShown] = useState<ShownLine>();
   return (
     <div class="panel" aria-busy={isWorking}>
@@ -201,8 +215,8 @@ export function ImportPage(props: PageProps): VNode {
         </LinkButton>
         <Button
           primary
-          disabled={isWorking || !content || refused !== undefined}
-          onClick={() => send({ type: 'create' })}
+          disabled={!content || refused !== undefined}
+          onClick={() => focusRefusedField() || send({ type: 'create' })}
         >
           Create Design
         </Button>
@@ -219,6 +233,7 @@ export function ImportPage(props: PageProps): VNode {
               review={content.review}
               choices={content.choices}
               send={send}
+              sendAfterPause={sendAfterPause}
               show={(line) => setShown({ line })}
             />
             {shown && <Preview text={content.review.text} shown={shown} />}

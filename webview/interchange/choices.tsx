@@ -1,23 +1,11 @@
 /** The fields of the page *Import*: the nodes, the virtual machines to leave out, and the name and release of the cluster. */
 import type { VNode } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { HostChoice, ImportChoices, ImportReview, TargetColumnChoice } from '../../src/protocol/interchange';
 import type { ChosenColumns } from '../../src/protocol/update';
 import { formatCount } from '../../src/util/text';
-import { InputField } from '../shared/Field';
+import { InputField, NumberInput } from '../shared/Field';
 import { SizingFields } from '../shared/SizingFields';
-
-/** How long to wait after a keystroke before the fields are sent, ms. */
-const pause = 400;
-
-/** Returns a function that delays work until the user pauses. */
-function useDebounce(): (work: () => void) => void {
-  const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
-  return (work) => {
-    clearTimeout(timer.current);
-    timer.current = setTimeout(work, pause);
-  };
-}
 
 interface ChoiceProps {
   readonly name: string;
@@ -40,14 +28,15 @@ export function RadioCard({ name, isChosen, title, detail, onChoose }: ChoicePro
   );
 }
 
-/** Largest values of the fields; memory in GB. */
-const max = { count: 64, memory: 24 * 1024, reserve: 1024, cores: 1024 } as const;
+/** The numbers that describe new nodes. */
+const nodeNumbers = {
+  count: { label: 'Nodes', unit: '', range: [1, 64], isWhole: true },
+  memory: { label: 'Memory of each', unit: 'GB', range: [1, 24 * 1024] },
+  cores: { label: 'Cores of each', unit: '', range: [1, 1024], isWhole: true },
+  reserve: { label: 'Memory reserve', unit: 'GB', range: [0, 1024] },
+} as const;
 
-/** Returns the number in a field; null if it is empty or out of range. */
-function numberIn(text: string, limit: number): number | null {
-  const value = Number(text);
-  return text !== '' && value >= 0 && value <= limit ? value : null;
-}
+const proposedNodes: HostChoice = { sizing: {}, count: null, memory: null, reserve: null, cores: null, first: null };
 
 interface NodesProps {
   readonly review: ImportReview;
@@ -57,41 +46,24 @@ interface NodesProps {
 
 /** Whether the hosts of the input stay, or which new nodes replace them. An empty field shows the proposed value. */
 export function NodeFields({ review: { hostsInFiles, hosts, form }, chosen, choose }: NodesProps): VNode {
-  const later = useDebounce();
   const [isNew, setNew] = useState(chosen !== null || hostsInFiles === 0);
-  const [fields, setFields] = useState({
-    count: String(chosen?.count ?? ''),
-    memory: String(chosen?.memory ?? ''),
-    reserve: String(chosen?.reserve ?? ''),
-    cores: String(chosen?.cores ?? ''),
-    first: chosen?.first ?? '',
-  });
-  const [sizing, setSizing] = useState(chosen?.sizing ?? {});
-  const choiceIn = (texts: typeof fields, values = sizing): HostChoice => ({
-    sizing: values,
-    count: numberIn(texts.count, max.count),
-    memory: numberIn(texts.memory, max.memory),
-    reserve: numberIn(texts.reserve, max.reserve),
-    cores: numberIn(texts.cores, max.cores),
-    first: texts.first || null,
-  });
-  const field = (name: keyof typeof fields, label: string, unit?: string): VNode => (
-    <InputField
-      label={label}
-      value={fields[name]}
-      {...(name !== 'first' && { max: max[name] })}
-      {...(unit !== undefined && { unit })}
-      usual={name === 'first' ? 'HV01' : String(hosts?.[name] ?? '')}
-      onInput={(value) => {
-        const next = { ...fields, [name]: value };
-        setFields(next);
-        later(() => choose(choiceIn(next)));
-      }}
+  const [choice, setChoice] = useState(chosen ?? proposedNodes);
+  const change = (changes: Partial<HostChoice>): void => {
+    const next = { ...choice, ...changes };
+    setChoice(next);
+    choose(next);
+  };
+  const field = (name: keyof typeof nodeNumbers): VNode => (
+    <NumberInput
+      {...nodeNumbers[name]}
+      value={choice[name] ?? undefined}
+      usual={String(hosts?.[name] ?? '')}
+      onChange={(value) => change({ [name]: value ?? null })}
     />
   );
   const select = (wantsNew: boolean): void => {
     setNew(wantsNew);
-    later(() => choose(wantsNew ? choiceIn(fields) : null));
+    choose(wantsNew ? choice : null);
   };
   return (
     <section>
@@ -117,21 +89,22 @@ export function NodeFields({ review: { hostsInFiles, hosts, form }, chosen, choo
       {isNew && form && (
         <SizingFields
           form={form}
-          values={sizing}
-          change={(changed) => {
-            const next = { ...sizing, ...changed };
-            setSizing(next);
-            later(() => choose(choiceIn(fields, next)));
-          }}
+          values={choice.sizing}
+          change={(changed) => change({ sizing: { ...choice.sizing, ...changed } })}
         />
       )}
       {isNew && (
         <div class="numbers">
-          {field('count', 'Nodes')}
-          {field('memory', 'Memory of each', 'GB')}
-          {field('cores', 'Cores of each')}
-          {field('reserve', 'Memory reserve', 'GB')}
-          {field('first', 'Name of the first')}
+          {field('count')}
+          {field('memory')}
+          {field('cores')}
+          {field('reserve')}
+          <InputField
+            label="Name of the first"
+            value={choice.first ?? ''}
+            usual="HV01"
+            onInput={(first) => change({ first: first || null })}
+          />
         </div>
       )}
     </section>
@@ -145,7 +118,6 @@ interface ExcludeProps {
 
 /** The names of the virtual machines that do not move to the new cluster. */
 export function ExcludeField({ chosen, choose }: ExcludeProps): VNode {
-  const later = useDebounce();
   const [text, setText] = useState(chosen ?? '');
   return (
     <div class="numbers">
@@ -157,7 +129,7 @@ export function ExcludeField({ chosen, choose }: ExcludeProps): VNode {
           placeholder="Names or patterns, such as vcenter*, test-??"
           onInput={({ currentTarget: { value } }) => {
             setText(value);
-            later(() => choose(value.trim() || null));
+            choose(value.trim() || null);
           }}
         />
       </label>
@@ -168,6 +140,7 @@ export function ExcludeField({ chosen, choose }: ExcludeProps): VNode {
 interface NewClusterProps {
   readonly review: ImportReview;
   readonly choose: (changes: Partial<ImportChoices>) => void;
+  readonly chooseTyped: (changes: Partial<ImportChoices>) => void;
 }
 
 interface TargetProps {
@@ -207,9 +180,8 @@ export function TargetFields({ review, choose }: TargetProps): VNode | null {
 }
 
 /** Name and Windows release of the cluster in the design. */
-export function NewClusterFields({ review, choose }: NewClusterProps): VNode {
+export function NewClusterFields({ review, choose, chooseTyped }: NewClusterProps): VNode {
   const { name, version, isVersionSet, versions } = review;
-  const later = useDebounce();
   const [text, setText] = useState(name);
   return (
     <section>
@@ -220,7 +192,7 @@ export function NewClusterFields({ review, choose }: NewClusterProps): VNode {
           value={text}
           onInput={(value) => {
             setText(value);
-            later(() => choose({ name: value.trim() || null }));
+            chooseTyped({ name: value.trim() || null });
           }}
         />
         <label class="number">

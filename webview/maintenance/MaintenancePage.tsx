@@ -4,6 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { MaintenanceStepView, MaintenanceView, NameList } from '../../src/protocol/maintenance';
 import type { FromPlanPage, PlanAction, PlanValues } from '../../src/protocol/planning';
 import { formatNumber } from '../../src/util/text';
+import { readTimeOfDay, timeOfDayAdvice } from '../../src/util/time-of-day';
 import { InputField } from '../shared/Field';
 import { Assumptions } from '../shared/Assumptions';
 import { Button, IconButton, LinkButton } from '../shared/controls';
@@ -28,17 +29,32 @@ interface PartProps {
 
 function Fields({ plan, act }: PartProps): VNode {
   const [start, setStart] = useState(plan.start);
-  useEffect(() => setStart(plan.start), [plan.start]);
+  const [isRefused, setRefused] = useState(false);
+  const showStart = (text: string): void => {
+    setStart(text);
+    setRefused(false);
+  };
+  useEffect(() => showStart(plan.start), [plan.start]);
+  const commitStart = (): void => {
+    if (readTimeOfDay(start.trim()) === undefined) setRefused(true);
+    else act('setStart', { texts: [start.trim()] });
+  };
   return (
     <div class="assumptions">
-      <div onChange={() => act('setStart', { texts: [start.trim()] })}>
-        <InputField label="Start time" usual="22:00" value={start} onInput={setStart} />
+      <div onChange={commitStart}>
+        <InputField
+          label="Start time"
+          usual="22:00"
+          value={start}
+          refusal={isRefused ? timeOfDayAdvice : undefined}
+          onInput={showStart}
+        />
       </div>
       <NumberField
         label="Update of a node"
         unit="min"
         value={plan.updateMinutes}
-        max={maxMinutes}
+        range={[0.1, maxMinutes]}
         waits
         onChange={(typed) => act('setUpdateTime', { typed })}
       />
@@ -310,9 +326,9 @@ function Plan({ plan, change, act }: PartProps & { readonly change: (values: Pla
 
 /** Shows the plan for the values that the user has chosen. */
 export function MaintenancePage({ host }: { readonly host: PlanHost }): VNode {
-  const [shown, change] = usePlan(host);
+  const [shown, change, perform] = usePlan(host);
   const plan = shown.answers.maintenance;
-  const act: Act = (action, given) => host.send({ type: 'act', action, ...given });
+  const act: Act = (action, given) => perform({ action, ...given });
   return (
     <PlanPage
       host={host}

@@ -10,7 +10,7 @@ import { Entries, Needs } from './Entries';
 
 export interface FormServices {
   /** Resolves when the form shows the result; with the reason if nothing was changed. */
-  readonly act: (action: FormAction) => Promise<FormRefusal | undefined>;
+  readonly act: (action: FormAction, isLeaving?: boolean) => Promise<FormRefusal | undefined>;
   /** Like `act`. A refusal is shown at its field, or else at the top. */
   readonly run: (action: FormAction) => void;
   readonly focus: (field: string) => void;
@@ -104,13 +104,13 @@ export function Field({ field, row }: FieldProps): VNode {
     setRefused(undefined);
   };
   /** Enter and then leaving the field send the text once. */
-  const commit = (text: string | undefined): Promise<boolean> => {
+  const commit = (text: string | undefined, isLeaving = false): Promise<boolean> => {
     if (text === undefined || (text === value && !field.isAssumed)) {
       discard();
       return Promise.resolve(true);
     }
     if (sent.current?.text === text) return sent.current.answer;
-    const answer = act({ type: 'set', field: key, text, step: row?.step }).then((reason) => {
+    const answer = act({ type: 'set', field: key, text, step: row?.step }, isLeaving).then((reason) => {
       setRefused(reason?.refused);
       if (reason && (control === 'text' || control === 'line')) return false;
       if (sent.current?.text === text) sent.current = undefined;
@@ -182,7 +182,7 @@ export function Field({ field, row }: FieldProps): VNode {
               value={shown}
               onInput={setDraft}
               onKeyDown={onKeyDown}
-              onLeave={() => void commit(draft)}
+              onLeave={({ relatedTarget }) => void commit(draft, relatedTarget === null)}
             />
           )}
           {row?.end}

@@ -189,13 +189,19 @@ function useActiveField(): string | undefined {
   return active;
 }
 
-/** Gives the keyboard to a field once it is rendered, and selects its text. */
-function focusField(name: string): void {
+/** Gives the keyboard to a field, and selects its text. */
+function focusFieldNow(name: string): void {
+  const all = [...document.querySelectorAll<HTMLElement>('[data-field]')];
+  const control = all.find(({ dataset }) => isFieldOf(dataset['field'] ?? '', name)) ?? all[1] ?? all[0];
+  control?.focus();
+  control?.shadowRoot?.querySelector('input')?.select();
+}
+
+/** Waits until the field is rendered. If the user is elsewhere by then, the field gets the keyboard when the view does. */
+function focusField(name: string, signal?: AbortSignal): void {
   setTimeout(() => {
-    const all = [...document.querySelectorAll<HTMLElement>('[data-field]')];
-    const control = all.find(({ dataset }) => isFieldOf(dataset['field'] ?? '', name)) ?? all[1] ?? all[0];
-    control?.focus();
-    control?.shadowRoot?.querySelector('input')?.select();
+    if (document.hasFocus()) focusFieldNow(name);
+    else if (signal) window.addEventListener('focus', () => focusFieldNow(name), { once: true, signal });
   });
 }
 
@@ -205,11 +211,22 @@ export function PropertiesPage({ host }: { readonly host: PageHost<ToPropertiesP
   const [refusal, setRefusal] = useState<FormRefusal>();
   const waiting = useRef(new Map<number, (refusal: FormRefusal | undefined) => void>());
   const requests = useRef(0);
+  /** The form that the user sees, unless another element was selected since. */
+  const latest = useRef<Message<'form'> | undefined>(undefined);
+  const [isOutdated, setOutdated] = useState(false);
   const active = useActiveField();
   useEffect(() => {
     host.listen((message) => {
-      if (message.type === 'form') setShown(message);
-      else if (message.type === 'files') setFiles(message);
+      if (message.type === 'form') {
+        latest.current = message;
+        setShown(message);
+        setOutdated(false);
+      } else if (message.type === 'outdated') {
+        latest.current = undefined;
+        // A field sends its text when it is left, and the extension then says that it was not applied.
+        if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+        setOutdated(true);
+      } else if (message.type === 'files') setFiles(message);
       else {
         waiting.current.get(message.request)?.(message.refusal);
         waiting.current.delete(message.request);
@@ -219,18 +236,22 @@ export function PropertiesPage({ host }: { readonly host: PageHost<ToPropertiesP
   }, [host]);
   const id = shown?.id ?? 0;
   useLayoutEffect(() => setRefusal(undefined), [id]);
+  const formLifetime = useMemo(() => new AbortController(), [id]);
+  useLayoutEffect(() => () => formLifetime.abort(), [formLifetime]);
   useLayoutEffect(() => {
-    if (shown?.focus !== undefined) focusField(shown.focus);
+    if (shown?.focus !== undefined) focusField(shown.focus, formLifetime.signal);
   }, [shown]);
 
   const actions = useMemo(() => {
     let last: Promise<FormRefusal | undefined> | undefined;
-    const act = (action: FormAction): Promise<FormRefusal | undefined> =>
+    const act = (action: FormAction, isLeaving = false): Promise<FormRefusal | undefined> =>
       (last = new Promise((resolve) => {
         const request = (requests.current += 1);
         waiting.current.set(request, resolve);
         setRefusal(undefined);
-        host.send({ type: 'action', id, request, action });
+        const form = latest.current?.id === id ? latest.current : undefined;
+        const revision = form?.revision ?? 0;
+        host.send({ type: 'action', id, revision, isLeaving: isLeaving && form !== undefined, request, action });
       }));
     /** The click has ended the typing in a field. If that text is refused, the element must not be added without it. */
     const submit = async (): Promise<void> => {
@@ -248,23 +269,23 @@ export function PropertiesPage({ host }: { readonly host: PageHost<ToPropertiesP
   const submits = form !== undefined && 'submit' in form;
   const services: FormServices = { ...actions, focus: focusField, active, refusal, submits };
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === 'Escape' && submits) run({ type: 'back' });
+    if (event.key === 'Escape' && submits && !isOutdated) run({ type: 'back' });
     const isTyping = event.target instanceof Element && event.target.closest('.typed') !== null;
-    const isUndo = isShortcut(event, 'z') && !isTyping && !submits;
-    // VS Code would apply these keys to the active editor, which need not be the text of the design.
+    const isUndo = isShortcut(event, 'z') && !isTyping;
+    // Both must follow the changes that are still on their way.
     if (!isUndo && !isShortcut(event, 's')) return;
     event.preventDefault();
-    event.stopPropagation();
-    run({ type: isUndo ? 'undo' : 'save' });
+    if (!isUndo) run({ type: 'save' });
+    else if (!submits) run({ type: 'undo' });
   };
   // After a row was deleted, no element has the keyboard.
   useEffect(() => {
-    document.addEventListener('keydown', onKeyDown);
-    return () => document.removeEventListener('keydown', onKeyDown);
+    document.documentElement.addEventListener('keydown', onKeyDown);
+    return () => document.documentElement.removeEventListener('keydown', onKeyDown);
   });
   return (
     <div class="properties">
-      <main key={id}>
+      <main key={id} inert={isOutdated}>
         {form && 'refused' in form && (
           <>
             <p class="help" role="status">

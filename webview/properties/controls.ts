@@ -30,7 +30,7 @@ export interface ControlProps {
 interface TextControlProps extends ControlProps {
   readonly onInput: (text: string) => void;
   readonly onKeyDown: (event: KeyboardEvent) => void;
-  readonly onLeave: () => void;
+  readonly onLeave: (event: FocusEvent) => void;
 }
 
 export function TextControl({

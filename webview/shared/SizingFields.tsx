@@ -1,58 +1,14 @@
 /** The form that Import and Capacity share: what new nodes must survive, the growth, and the virtual processors on a core. */
 import type { VNode } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
 import type { SizingForm, SizingValues } from '../../src/protocol/capacity';
-import { InputField } from './Field';
+import { NumberInput, type NumberProps } from './Field';
 import './sizing.css';
 
-interface OptionalProps {
-  readonly label: string;
-  readonly unit: string;
-  readonly value: number | undefined;
-  readonly range: readonly [min: number, max: number];
-  /** Shown while the field is empty. */
-  readonly usual: string;
-  /** Whether a number only counts when it is complete: after Enter, leaving the field, or a pause. */
-  readonly waits?: boolean;
-  readonly onChange: (value: number | undefined) => void;
-}
-
-const typingPause_ms = 1000;
-
-/** A number that can be left empty. One that is out of range stays in the field, is marked, and changes nothing. */
-export function OptionalNumber({ value, onChange, waits, range: [min, max], unit, ...field }: OptionalProps): VNode {
-  const [text, setText] = useState(String(value ?? ''));
-  const isValid = (typed: string): boolean => typed === '' || (Number(typed) >= min && Number(typed) <= max);
-  const waiting = useRef<{ readonly typed: string; readonly timer: ReturnType<typeof setTimeout> } | undefined>(
-    undefined,
-  );
-  useEffect(() => {
-    if (!waiting.current) setText((typed) => (typed !== '' && Number(typed) === value ? typed : String(value ?? '')));
-  }, [value]);
-  const commit = (typed = waiting.current?.typed): void => {
-    clearTimeout(waiting.current?.timer);
-    waiting.current = undefined;
-    if (typed !== undefined && isValid(typed)) onChange(typed === '' ? undefined : Number(typed));
-  };
-  const onInput = (typed: string): void => {
-    setText(typed);
-    if (!waits) return commit(typed);
-    clearTimeout(waiting.current?.timer);
-    waiting.current = { typed, timer: setTimeout(() => commit(), typingPause_ms) };
-  };
+/** A number that can be left empty. */
+export function OptionalNumber(props: NumberProps & { readonly usual: string }): VNode {
   return (
-    <div
-      class={isValid(text) ? 'optional' : 'optional invalid'}
-      onFocusOut={() => commit()}
-      onKeyDown={({ key }) => key === 'Enter' && commit()}
-    >
-      <InputField
-        {...field}
-        unit={isValid(text) ? unit : `${min} to ${max}`}
-        max={max}
-        value={text}
-        onInput={onInput}
-      />
+    <div class="optional">
+      <NumberInput {...props} />
     </div>
   );
 }

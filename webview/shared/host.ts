@@ -1,8 +1,8 @@
 /** The connection of a page to the extension. A page trusts its extension, and does not validate the messages. */
 import { useEffect, useReducer } from 'preact/hooks';
-import type { KeepMessage, PageMessage } from '../../src/protocol/pages';
+import type { KeepMessage, PageMessage, UndoKeyMessage } from '../../src/protocol/pages';
 import { isRecord } from '../../src/protocol/parse';
-import { isShortcut } from './keys';
+import { keepKeysInPage } from './page-keys';
 
 interface VsCodeApi {
   postMessage(message: unknown): void;
@@ -35,13 +35,6 @@ function isKeep(data: unknown): data is KeepMessage {
   return isPageMessage(data) && data.type === 'keep';
 }
 
-/** In a text field, Ctrl+Z takes back the typing. If VS Code got the key, it would take back a change of the design. */
-function keepUndoInFields(event: KeyboardEvent): void {
-  const [target] = event.composedPath();
-  const isText = target instanceof HTMLInputElement && ['text', 'search', 'number'].includes(target.type);
-  if (isText && (isShortcut(event, 'z') || isShortcut(event, 'z', { shift: true }))) event.stopPropagation();
-}
-
 /** Connects to the extension. Can only be called once, because VS Code provides its interface only once. */
 export function connectWebview<To extends PageMessage, From>(): WebviewHost<To, From> {
   const api = acquireVsCodeApi();
@@ -50,7 +43,7 @@ export function connectWebview<To extends PageMessage, From>(): WebviewHost<To, 
     if (isKeep(data)) api.setState(data.state);
     else if (isPageMessage(data)) for (const receive of receivers) receive(data as To);
   });
-  document.addEventListener('keydown', keepUndoInFields);
+  keepKeysInPage(() => api.postMessage({ type: 'undoKey' } satisfies UndoKeyMessage));
   return {
     send: (message) => api.postMessage(message),
     listen: (receive) => receivers.push(receive),

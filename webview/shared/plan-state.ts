@@ -1,6 +1,6 @@
 /** The state of most planning pages: the values of the user, and the answers that follow. */
-import { useRef } from 'preact/hooks';
 import type { FromPlanPage, PlanPart, PlanResult, PlanValues, ToPlanPage } from '../../src/protocol/planning';
+import { focusRefusedField, useDelay } from './Field';
 import { usePageState, type PageHost } from './host';
 
 /** The connection of a page to the extension. */
@@ -76,15 +76,22 @@ function reducePlan(shown: PlanState, message: ToPlanPage | Extract<FromPlanPage
 /** How long to wait after a change before it is sent, ms. */
 const sendDelay_ms = 150;
 
-/** Returns the state of a page, and a function that changes its values. */
-export function usePlan(host: PlanHost): readonly [PlanState, (values: PlanValues) => void] {
+type PlanAct = Omit<Extract<FromPlanPage, { type: 'act' }>, 'type'>;
+
+/** Returns the state of a page, a function that changes its values, and one that performs an action with them. */
+export function usePlan(host: PlanHost): readonly [PlanState, (values: PlanValues) => void, (act: PlanAct) => void] {
   const [shown, dispatch] = usePageState(host, reducePlan, nothingPlanned);
-  const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
+  const sending = useDelay(sendDelay_ms);
   const change = (changed: PlanValues): void => {
     const values = { ...shown.values, ...changed };
     dispatch({ type: 'change', values });
-    clearTimeout(timer.current);
-    timer.current = setTimeout(() => host.send({ type: 'change', values }), sendDelay_ms);
+    sending.schedule(() => host.send({ type: 'change', values }));
   };
-  return [shown, change];
+  const perform = (act: PlanAct): void => {
+    const setsOneField = act.action.startsWith('set');
+    if (!setsOneField && focusRefusedField()) return;
+    sending.flush();
+    host.send({ type: 'act', ...act });
+  };
+  return [shown, change, perform];
 }

@@ -1,9 +1,10 @@
 /** Shows a page in a webview panel, and connects it to its feature. */
 
 import * as vscode from 'vscode';
-import type { KeepMessage, PageMessage, PlaceMessage } from '../../protocol/pages';
+import type { KeepMessage, PageMessage, PlaceMessage, UndoKeyMessage } from '../../protocol/pages';
 import { isPosition, isRecord } from '../../protocol/parse';
 import { createDisposables, type Disposable } from './async';
+import { commands } from './commands';
 import { revealLine } from './designs';
 import { guard } from './errors';
 import { firstPage } from './first-page';
@@ -238,11 +239,19 @@ interface PanelPage<To> {
   add<T extends Disposable>(item: T): T;
 }
 
+function isUndoKey(value: unknown): value is UndoKeyMessage {
+  return isRecord(value) && value['type'] === 'undoKey';
+}
+
 /** Tracks whether the page of a panel is loaded, until the panel is closed. */
 export function pageInPanel<To>(panel: vscode.WebviewPanel, owner: PanelPageOwner): PanelPage<To> {
   const disposables = createDisposables();
   let loaded = false;
-  disposables.add(panel.webview.onDidReceiveMessage(owner.receive));
+  disposables.add(
+    panel.webview.onDidReceiveMessage((value: unknown) =>
+      isUndoKey(value) ? vscode.commands.executeCommand(commands.undo) : owner.receive(value),
+    ),
+  );
   disposables.add(
     panel.onDidChangeViewState(() => {
       loaded &&= panel.visible;

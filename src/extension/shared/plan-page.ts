@@ -19,7 +19,7 @@ import {
 import { languageId } from '../../protocol/server';
 import { latestOnly } from './async';
 import { commands } from './commands';
-import { isTextVisible, revealLine, sameUri } from './designs';
+import { isTextVisible, revealRange, sameUri } from './designs';
 import { onDidEditDesign } from './design-edits';
 import { UserError, guard, errorMessageOf } from './errors';
 import type { PageParser } from './page-panel';
@@ -83,7 +83,8 @@ async function performAction(
       const [file] = result.files;
       const edit = file?.edits[0];
       if (!file || !edit || result.isTyped || !isTextVisible()) return;
-      return revealLine(vscode.Uri.parse(file.uri), edit.range.start.line + edit.newText.search(/[^\n]/));
+      const line = edit.range.start.line + edit.newText.search(/[^\n]/);
+      return revealRange(vscode.Uri.parse(file.uri), new vscode.Range(line, 0, line, 0), true);
     }
     case 'compare':
       return changes.show(uri, result.title, result.files);
@@ -131,6 +132,9 @@ export function planPage(options: PlanPageOptions): StartPlan {
     /** What the newest calculation depends on. */
     let input: string | undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
+
+    /** Ends when the actions so far have made their edits. A button comes right after the field that the click has left. */
+    let lastEdit: Promise<unknown> = Promise.resolve();
 
     const finish = (message: ToPlanPage): void => {
       end = message;
@@ -225,7 +229,11 @@ export function planPage(options: PlanPageOptions): StartPlan {
             texts,
             values: host === undefined ? values : { ...values, order: [host] },
           };
-          await performAction(services, uri, await server.request(planActionRequest, params));
+          const planned = lastEdit.then(() => server.request(planActionRequest, params));
+          const performed = planned.then((result) => performAction(services, uri, result));
+          const isEdit = (result: PlanActionResult): boolean => 'kind' in result && result.kind === 'edit';
+          lastEdit = planned.then((result) => (isEdit(result) ? performed : undefined)).catch(() => undefined);
+          await performed;
         },
       },
     });

@@ -20,6 +20,9 @@ export class ElementSelection {
   readonly #changed = new vscode.EventEmitter<SelectedElement>();
   #current: SelectedElement | undefined;
 
+  /** Ends when the element at the text cursor is known. Until then, `current` can be an earlier selection. */
+  settled: Promise<unknown> = Promise.resolve();
+
   readonly onDidChange = this.#changed.event;
 
   get current(): SelectedElement | undefined {

@@ -20,7 +20,7 @@ import { questionViews } from '../../presentation/questions/view';
 import { formatAction } from '../../presentation/verdict';
 import type { MaintenanceView, MaintenanceAction, MaintenanceValues } from '../../protocol/maintenance';
 import type { PlanActionResult } from '../../protocol/planning';
-import { readTimeOfDay } from '../../util/time-of-day';
+import { readTimeOfDay, timeOfDayAdvice } from '../../util/time-of-day';
 import { placedEdits } from '../lsp/edits';
 import {
   appendDeclarations,
@@ -87,7 +87,7 @@ export const maintenanceActions: PlanActions<MaintenanceAction, MaintenancePlann
   },
   setStart({ design }, context) {
     const start = readTimeOfDay(context.texts?.[0] ?? '');
-    if (start === undefined) return { refused: 'Enter the start as hours and minutes, such as 20:30.' };
+    if (start === undefined) return { refused: timeOfDayAdvice };
     return settingsEdit(design, { maintenance_start: writeString(start) }, context);
   },
   setUpdateTime({ design }, context) {

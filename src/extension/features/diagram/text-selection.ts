@@ -8,6 +8,9 @@ import { editorOf, isDesign, revealRange, sameUri, toEditorRange } from '../../s
 import { latestOnly } from '../../shared/async';
 import type { Services } from '../../shared/services';
 
+/** Time after an edit in which a form or a command reports it as its own, and selects what it has renamed. */
+const editPause_ms = 100;
+
 /** Returns where an element is declared; undefined if it is not. */
 export async function locateElement(
   server: Services['server'],
@@ -20,12 +23,15 @@ export async function locateElement(
 }
 
 /** `view` returns the view of the panel, which decides whether the cursor selects a resource or its whole role. */
-export function connectTextSelection({ log, selection, server }: Services, view: () => ViewName): vscode.Disposable {
+export function connectTextSelection(
+  { history, log, selection, server }: Services,
+  view: () => ViewName,
+): vscode.Disposable {
   /** Where the cursor was last put for a selection. That move must not replace the selection. */
   let revealed: vscode.Location | undefined;
 
-  const selectAtCursor = latestOnly(() =>
-    guard(log, 'find the element at the cursor', async () => {
+  const selectAtCursor = latestOnly(() => {
+    selection.settled = guard(log, 'find the element at the cursor', async () => {
       const editor = vscode.window.activeTextEditor;
       if (!editor || !isDesign(editor.document)) return;
       const { uri } = editor.document;
@@ -34,8 +40,18 @@ export function connectTextSelection({ log, selection, server }: Services, view:
       const { current } = selection;
       if (!current || !sameUri(current.uri, uri) || current.element !== (id ?? undefined))
         selection.select(uri, id ?? undefined, 'text');
-    }),
-  );
+    });
+    return selection.settled;
+  });
+
+  /** An element that is renamed in the text gets another id, and has the cursor. */
+  const followRenaming = async (): Promise<void> => {
+    const { current } = selection;
+    if (current?.element === undefined) return;
+    const location = await locateElement(server, current.uri, current.element);
+    if (!location && selection.current === current) selectAtCursor();
+  };
+  let afterEdit: ReturnType<typeof setTimeout> | undefined;
 
   /** Edits also move the cursor, and so does the debugger at each step of a simulation. */
   const isMovedByUser = ({ kind, textEditor }: vscode.TextEditorSelectionChangeEvent): boolean => {
@@ -55,6 +71,14 @@ export function connectTextSelection({ log, selection, server }: Services, view:
     vscode.window.onDidChangeTextEditorSelection((event) => {
       if (isMovedByUser(event)) selectAtCursor();
     }),
+    vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+      const isInActiveEditor = document === vscode.window.activeTextEditor?.document;
+      if (contentChanges.length === 0 || !isInActiveEditor || !isDesign(document)) return;
+      clearTimeout(afterEdit);
+      afterEdit = setTimeout(() => void guard(log, 'find the selected element', followRenaming), editPause_ms);
+    }),
+    history.onDidChange(() => clearTimeout(afterEdit)),
+    { dispose: () => clearTimeout(afterEdit) },
     selection.onDidChange(({ uri, element, origin }) => {
       if ((origin === 'tree' || origin === 'diagram') && element !== undefined)
         void guard(log, 'show the declaration', () => reveal(uri, element));

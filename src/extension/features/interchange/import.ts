@@ -30,18 +30,21 @@ export async function showImport(services: Services, place: PagePlace, start: In
   let state = start;
   let files: readonly ChosenFile[] | undefined;
   let shown: ImportReview | undefined;
+  /** Ends when the page shows the newest choices. */
+  let reviewed = Promise.resolve();
   const review = (changes: Partial<InterchangeState>): Promise<void> => {
     state = { ...state, ...changes };
     const { choices } = state;
     if (changes.files) files = undefined;
     shown = undefined;
-    return page.show(state, async () => {
+    reviewed = page.show(state, async () => {
       files ??= await readChosenFiles(state.files);
       const result = await server.request(reviewImportRequest, { uri: page.id, files, choices });
       if ('refused' in result) return { type: 'refused', message: result.refused, asksForCommas: result.asksForCommas };
-      shown = result;
+      if (choices === state.choices) shown = result;
       return { type: 'review', files: fileNamesOf(state.files), review: result, choices };
     });
+    return reviewed;
   };
   page.handle(parseFromImport, {
     choose: { task: 'read the files', run: ({ choices }) => review({ choices }) },
@@ -56,7 +59,8 @@ export async function showImport(services: Services, place: PagePlace, start: In
     create: {
       task: 'create the design',
       run: async () => {
-        if (!shown) return;
+        await reviewed;
+        if (!shown || page.isClosed) return;
         const { name, text } = shown;
         page.dispose();
         await createDesign(await pickFolder(), name, text);

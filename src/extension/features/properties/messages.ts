@@ -38,11 +38,13 @@ function parseAction(value: unknown): FormAction | undefined {
 export function parseFromPropertiesPage({
   type,
   id,
+  revision,
+  isLeaving,
   request,
   action: given,
 }: Readonly<Record<string, unknown>>): FromPropertiesPage | undefined {
   const action = parseAction(given);
-  return type === 'action' && isPosition(id) && isPosition(request) && action
-    ? { type, id, request, action }
+  return type === 'action' && isPosition(id) && isPosition(revision) && isPosition(request) && action
+    ? { type, id, revision, isLeaving: isLeaving === true, request, action }
     : undefined;
 }

@@ -36,6 +36,11 @@ const typingPause_ms = 150;
 
 const outdated = { refused: outdatedText } as const;
 
+function selectionChanged(action: FormAction): FormRefusal {
+  const typed = action.type === 'set' ? ` before “${action.text}” was entered` : '';
+  return { refused: `Another element was selected${typed}.` };
+}
+
 /** A form that the page shows or has shown. Its target changes with the name of its element. */
 interface ShownForm {
   readonly id: number;
@@ -51,6 +56,9 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
   /** The field that gets the keyboard when the form is shown next. */
   #focus: string | undefined;
   #files: readonly string[] = [];
+  /** Counts the edits of the design that were not made in a form. */
+  #revision = 0;
+  #isEditing = false;
   /** Actions run in order, so that each sees the text and the names that the one before has left. */
   #queue: Promise<unknown> = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -73,7 +81,11 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
       vscode.window.onDidChangeActiveTextEditor(followDesign),
       vscode.window.tabGroups.onDidChangeTabs(followDesign),
       vscode.workspace.onDidOpenTextDocument(followDesign),
-      vscode.workspace.onDidChangeTextDocument(({ document }) => isDesign(document) && updateAfterPause()),
+      vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+        if (!isDesign(document)) return;
+        if (contentChanges.length > 0 && !this.#isEditing && this.#isInDesign(document.uri)) this.#revision += 1;
+        updateAfterPause();
+      }),
       vscode.workspace.onDidSaveTextDocument(() => this.#postFiles()),
       // Findings that need simulations arrive after the edit.
       vscode.languages.onDidChangeDiagnostics(
@@ -127,6 +139,7 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
     this.#previous = this.#current;
     this.#current = { id: (this.#previous?.id ?? 0) + 1, target };
     this.#focus = focus;
+    this.post({ type: 'outdated' });
     this.#update();
   }
 
@@ -183,6 +196,7 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
     await queue;
     const shown = this.#current;
     if (!shown || !this.#isLoaded || this.#view?.visible !== true) return;
+    const revision = this.#revision;
     const answer = await this.#request(shown.target);
     if (queue !== this.#queue) return this.#postForm();
     if (shown !== this.#current) return;
@@ -192,6 +206,7 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
     this.post({
       type: 'form',
       id: shown.id,
+      revision,
       form,
       focus: this.#focus,
       canGoBack: draft !== undefined || steps.length > 0,
@@ -209,23 +224,32 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
     this.post({ type: 'files', unsaved, canUndo: this.services.history.canUndo });
   }
 
-  async #answer({ id, request, action }: FromPropertiesPage): Promise<void> {
-    const shown = [this.#current, this.#previous].find((one) => one?.id === id);
+  /** Returns the form of an action, unless the user had selected another element before. */
+  async #formOf({ id, isLeaving, action }: FromPropertiesPage): Promise<ShownForm | undefined> {
+    await this.services.selection.settled;
+    if (id === this.#current?.id || action.type === 'save' || action.type === 'undo') return this.#current;
+    return isLeaving && id === this.#previous?.id ? this.#previous : undefined;
+  }
+
+  async #answer(message: FromPropertiesPage): Promise<void> {
+    const { id, request, action } = message;
+    const form = this.#formOf(message);
     const performed = this.#queue.then(() =>
-      guard(this.services.log, 'change the design', async () => ({
-        refusal: shown ? await this.#perform(shown, action) : outdated,
-      })),
+      guard(this.services.log, 'change the design', async () => {
+        const shown = await form;
+        return { refusal: shown ? await this.#perform(shown, message) : selectionChanged(action) };
+      }),
     );
     this.#queue = performed;
     const { refusal } = (await performed) ?? { refusal: { refused: 'The change could not be made.' } };
     // The field that would show the reason is gone.
-    if (refusal && shown !== this.#current)
+    if (refusal && id !== this.#current?.id)
       void vscode.window.showWarningMessage(`Nothing was changed. ${refusal.refused}`);
     if (!refusal) await this.#postForm();
     this.post({ type: 'done', request, refusal });
   }
 
-  async #perform(shown: ShownForm, action: FormAction): Promise<FormRefusal | undefined> {
+  async #perform(shown: ShownForm, { action, revision }: FromPropertiesPage): Promise<FormRefusal | undefined> {
     const { uri, elements, steps } = shown.target;
     switch (action.type) {
       case 'open':
@@ -244,7 +268,7 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
         await this.services.history.undo();
         return undefined;
       default:
-        return this.#change(shown, action);
+        return this.#change(shown, action, revision);
     }
   }
 
@@ -256,13 +280,18 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
     return { uri, elements: selected && this.#isInDesign(selected.uri) ? selected.elements : [], steps: [] };
   }
 
-  async #change(shown: ShownForm, change: FormChange): Promise<FormRefusal | undefined> {
+  async #change(shown: ShownForm, change: FormChange, revision: number): Promise<FormRefusal | undefined> {
     const { draft, ...before } = shown.target;
     await vscode.workspace.openTextDocument(vscode.Uri.parse(before.uri));
     const planned = await this.services.server.request(formChangeRequest, { ...shown.target, change });
+    if (!draft && revision !== this.#revision) return outdated;
     if ('refused' in planned) return planned;
     const summary = describeFormChange(change, shown.target, planned.target);
-    if (!(await this.services.history.apply(planned.files, summary, () => this.#restore(before)))) return outdated;
+    this.#isEditing = true;
+    const isApplied = await this.services.history
+      .apply(planned.files, summary, () => this.#restore(before))
+      .finally(() => (this.#isEditing = false));
+    if (!isApplied) return outdated;
     const isAdded = draft && !planned.target.draft;
     if (isAdded && shown === this.#current) this.#show(planned.target, 'title');
     shown.target = planned.target;

@@ -9,7 +9,7 @@ import {
   debugEndNotification,
   debugMessageNotification,
   stepNotification,
-  changedActionStop,
+  changedRunStop,
   clusterThread,
 } from '../../../protocol/simulation';
 import type { Disposable } from '../../shared/async';
@@ -120,8 +120,8 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
 
   /** Whether the debugger may show the line of the current stop. Otherwise a text that the user has closed stays closed. */
   private get showsText(): boolean {
-    // The editor would take the focus, and with it what the user types into the next field of the panel.
-    if (this.lastStop?.body.reason === changedActionStop) return false;
+    // The editor would take the focus, and with it what the user is typing elsewhere by then.
+    if (this.lastStop?.body.reason === changedRunStop) return false;
     if (this.lastStop?.body.hitBreakpointIds !== undefined) return true;
     return !hasWholeWindow() && (!this.mayKeepClosed || isTextVisible());
   }
