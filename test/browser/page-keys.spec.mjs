@@ -75,6 +75,8 @@ describe('the editing keys in a page', () => {
     const { page } = window();
     await focusEditor(page, name);
     await runCommand(page, 'HA Cluster: Show Table of Virtual Machines');
+    await panel(page).getByRole('columnheader', { name: 'Memory' }).waitFor();
+    await runCommand(page, 'View: Move Editor into Next Group');
     await pressEditingKeys(panel(page).getByRole('textbox', { name: 'Filter' }), ['Backspace']);
   });
 

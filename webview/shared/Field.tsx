@@ -1,7 +1,7 @@
 /** The input fields of the pages. A field says why it refuses a text, and a button waits until that is corrected. */
 
 import type { VNode } from 'preact';
-import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks';
+import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { formatNumber } from '../../src/util/text';
 
 type NumberRange = readonly [min: number, max: number];
@@ -117,7 +117,7 @@ export function NumberInput(props: NumberProps): VNode {
   const pause = useDelay(typingPause_ms);
   /** The user has typed something that `value` cannot show yet. */
   const isAhead = useRef(false);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (isAhead.current) return;
     const isSame = typed.text !== '' && Number(typed.text) === value;
     setTyped({ text: isSame ? typed.text : String(value ?? ''), isRefused: false });
