@@ -87,8 +87,9 @@ describe('the editing keys in a page', () => {
   });
 
   it('keep the form of an element that F2 renames in the text', async () => {
-    const { page } = window();
+    const { page, folder } = window();
     await focusEditor(page, name);
+    await goTo(page, designFile(folder, name).lineOf('node "LAB-02"'), 10);
     await hasName('LAB-02');
     await page.keyboard.press('F2');
     await page.locator('.rename-box input').fill('SPARE');
