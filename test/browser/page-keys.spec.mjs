@@ -14,7 +14,7 @@ const name = 'three-node-lab.hacluster';
 const focusPolling_ms = 300;
 
 describe('the editing keys in a page', () => {
-  const window = useWindow();
+  const window = useWindow({ own: { settings: { 'files.autoSave': 'off' } } });
   const textEditor = () => window().page.locator('.editor-instance .monaco-editor').first();
   const property = (label) => propertiesView(window().page).getByRole('textbox', { name: label, exact: true });
   const hasName = (expected) =>
