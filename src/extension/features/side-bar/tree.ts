@@ -250,6 +250,8 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
     }
     // The row of an element that was just added or renamed comes with the next update.
     if (target !== this.#toReveal || (!item && this.#isOutdated)) return;
+    // Revealing a row would bring the side bar back if the user has left it in the meantime.
+    if (!this.#view.visible) return;
     this.#toReveal = undefined;
     this.#revealed = item;
     if (item) await this.#view.reveal(item, { select: true, focus: false });
