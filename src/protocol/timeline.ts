@@ -205,8 +205,6 @@ export type RunEventResult = EventDetails | null;
 
 /** Messages to a panel during a simulation of its design. */
 export type RunToPanel =
-  /** After a step that the panel requested, the debugger has moved the focus to the editor: the panel takes it back. */
-  | { readonly type: 'keyboard' }
   /** The complete run. Sent once for each run. */
   | { readonly type: 'run'; readonly run: RunView }
   | { readonly type: 'refusedChange'; readonly change: RefusedChange }

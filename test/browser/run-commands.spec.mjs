@@ -70,7 +70,7 @@ describe('a paused run', () => {
     await pickFromMenu(page, 'Move or Migrate Role…');
     await moveTo(page, 'VM1', 'HostB');
     await headline(frame, 'VM1');
-    // The debugger shows the line later, and would then take the focus from the next test.
+    // The debugger shows the line later, which would move the cursor in the next test.
     await page.locator('.monaco-breadcrumb-item', { hasText: 'VM1' }).first().waitFor();
     await screenshot(page, 'run commands');
   });

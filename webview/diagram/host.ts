@@ -38,22 +38,11 @@ function parseSaved(value: unknown): SavedPageState | undefined {
 export function connectHost(): PanelHost {
   const page = connectWebview<ToPanel, PostedMessage>();
   let about: ShownVersion = { version: null, run: null };
-  /** The element that had the focus when the user asked for a step. */
-  let focused: Element | null = null;
-  window.addEventListener('keydown', () => (focused = document.activeElement), { capture: true });
   page.listen((message) => {
     if (message.type === 'diagram') about = { version: message.version, run: message.currentStep?.run ?? null };
-    // After each step, the debugger moves the focus to the editor.
-    if (message.type !== 'keyboard' || !focused || document.hasFocus()) return;
-    window.focus();
-    if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
   });
   return {
-    send: (message) => {
-      if (['goToStep', 'session', 'simulate', 'fail', 'stepThrough'].includes(message.type))
-        focused = document.hasFocus() ? document.activeElement : null;
-      page.send({ about, message });
-    },
+    send: (message) => page.send({ about, message }),
     listen: (receive) => page.listen(receive),
     saved: parseSaved(page.kept),
     save: (state) => page.keep(state),

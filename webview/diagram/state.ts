@@ -218,7 +218,6 @@ export function reducePanel(state: PanelState, action: PanelAction): PanelState 
       return withAnswer(state, action.run, { remedies: action.remedies });
     case 'recovery':
       return withAnswer(state, action.run, { recovery: action.recovery });
-    case 'keyboard':
     case 'picture':
     case 'rasterize':
       return state;

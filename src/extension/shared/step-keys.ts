@@ -5,8 +5,6 @@ import type { ViewName } from '../../protocol/diagram-panel';
 /** The diagram panel, as far as a key needs it. */
 export interface SteppedPanel {
   readonly view: ViewName;
-  /** Keeps the focus in the panel during the next step if it is there now. */
-  keepFocus(): void;
 }
 
 export interface StepKeys {

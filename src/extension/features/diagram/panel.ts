@@ -80,11 +80,6 @@ export function createDiagramPanel(
   const feedOf = (uri: vscode.Uri): PanelFeed =>
     createPanelFeed(services, uri, () => (page.loaded ? options : undefined), page.post);
   let feed = feedOf(vscode.Uri.parse(first.uri));
-  const keyboard = page.add(
-    createFocusKeeper(() => {
-      page.post({ type: 'keyboard' });
-    }),
-  );
 
   const postSelection = (): void => {
     const { current } = selection;
@@ -257,7 +252,6 @@ export function createDiagramPanel(
     const stale = outdated(message, about, { version: feed.version, run: feed.run.run ?? null });
     if (stale?.notice !== undefined) void vscode.window.showInformationMessage(stale.notice);
     if (stale) return;
-    keyboard.onMessage(message);
     // VS Code closes a document that no editor shows.
     if (needsText(message) && feed.uri.scheme !== 'untitled') await vscode.workspace.openTextDocument(feed.uri);
     await act(message);
@@ -280,7 +274,6 @@ export function createDiagramPanel(
     get view() {
       return options?.view ?? first.view;
     },
-    keepFocus: () => keyboard.onKey(panel.active),
     follow: (uri) => {
       if (sameUri(uri, feed.uri)) return;
       feed.dispose();
@@ -312,52 +305,10 @@ export function createDiagramPanel(
   };
 }
 
-/** Detects when the debugger moves the focus away from a panel. */
-interface FocusKeeper extends Disposable {
-  /** Call this for each message from the panel. */
-  onMessage(message: FromPanel): void;
-  /** Call this for a step by a key or a command. */
-  onKey(isInPanel: boolean): void;
-}
-
 function needsText(message: FromPanel): boolean {
   return message.type === 'session'
     ? message.action === 'runAgain'
     : ['showRemedy', 'applyRemedy', 'addScenario', 'copyPicture'].includes(message.type);
-}
-
-function isStep(message: FromPanel): boolean {
-  return ['goToStep', 'session', 'simulate', 'fail', 'stepThrough'].includes(message.type);
-}
-
-/**
- * Calls `restoreFocus` when the debugger shows the line of a step that the panel has requested. By default, the editor then
- * takes the focus, so that the next key would not reach the panel. This ends when the user moves the text cursor.
- */
-function createFocusKeeper(restoreFocus: () => void): FocusKeeper {
-  let keeps = false;
-  const listening = [
-    vscode.debug.onDidChangeActiveStackItem((item) => {
-      if (keeps && item instanceof vscode.DebugStackFrame) restoreFocus();
-    }),
-    vscode.window.onDidChangeTextEditorSelection(({ kind }) => {
-      const { Keyboard, Mouse } = vscode.TextEditorSelectionChangeKind;
-      if (kind === Mouse || kind === Keyboard) keeps = false;
-    }),
-  ];
-  return {
-    onKey: (isInPanel) => {
-      // A quick second key can come while the editor still has the focus from the last step.
-      keeps ||= isInPanel;
-    },
-    onMessage: (message) => {
-      if (isStep(message)) keeps = true;
-      else if (message.type === 'changeAction') keeps = false;
-    },
-    dispose: () => {
-      for (const one of listening) one.dispose();
-    },
-  };
 }
 
 type MessageType = FromPanel['type'];

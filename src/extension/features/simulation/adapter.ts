@@ -72,7 +72,6 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
   private lastStop: Stop | undefined;
   /** Id of the element that the user has selected during this session. The call stack follows it. */
   private selected: string | undefined;
-  private readonly keyboard: ConsoleKeyboard;
   readonly onDidSendMessage = this.sent.event;
 
   constructor(
@@ -86,7 +85,6 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
       this.end();
     });
     const { selection, server } = services;
-    this.keyboard = createConsoleKeyboard(session, () => this.showsText);
     this.listening = [
       selection.onDidChange(({ element }) => {
         this.selected = element;
@@ -104,7 +102,6 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
   handleMessage(message: vscode.DebugProtocolMessage): void {
     if (this.isGone) return;
     const { log, server } = this.services;
-    this.keyboard.onClientMessage(message);
     void guard(log, 'send a request to the simulation', () =>
       server.notify(debugMessageNotification, {
         session: this.session,
@@ -120,7 +117,7 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
 
   /** Whether the debugger may show the line of the current stop. Otherwise a text that the user has closed stays closed. */
   private get showsText(): boolean {
-    // The editor would take the focus, and with it what the user is typing elsewhere by then.
+    // Showing the line would move the text cursor while the user is typing.
     if (this.lastStop?.body.reason === changedRunStop) return false;
     if (this.lastStop?.body.hitBreakpointIds !== undefined) return true;
     return !hasWholeWindow() && (!this.mayKeepClosed || isTextVisible());
@@ -132,7 +129,6 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
    */
   private pass(message: vscode.DebugProtocolMessage): void {
     if (isStop(message)) this.lastStop = message;
-    this.keyboard.onServerMessage(message);
     if (!isStop(message)) {
       this.sent.fire(isStackTrace(message) && !this.showsText ? withoutSources(message) : message);
       return;
@@ -283,40 +279,3 @@ export const hoveredNames: vscode.EvaluatableExpressionProvider = {
     );
   },
 };
-
-/** Keeps the focus in the debug console if the user enters an action there. */
-interface ConsoleKeyboard {
-  /** Call this for each message from VS Code to the session. */
-  onClientMessage(message: unknown): void;
-  /** Call this for each message from the session to VS Code. */
-  onServerMessage(message: unknown): void;
-}
-
-/** Moves the focus back to the console after the debugger has shown the new position. */
-function refocusConsole(session: string): void {
-  const listening = vscode.debug.onDidChangeActiveStackItem((item) => {
-    if (!(item instanceof vscode.DebugStackFrame) || item.session.id !== session) return;
-    listening.dispose();
-    void vscode.commands.executeCommand('workbench.panel.repl.view.focus');
-  });
-}
-
-/**
- * At each stop, VS Code moves the focus to the editor by default. After an action entered in the console, further
- * typing would change the design.
- */
-function createConsoleKeyboard(session: string, showsText: () => boolean): ConsoleKeyboard {
-  /** Sequence number of the console input that has not been answered yet. */
-  let typed: unknown;
-  return {
-    onClientMessage: (message) => {
-      if (!isRecord(message) || message['command'] !== 'evaluate' || !isRecord(message['arguments'])) return;
-      if (message['arguments']['context'] === 'repl') typed = message['seq'];
-    },
-    onServerMessage: (message) => {
-      if (typed === undefined || !isRecord(message)) return;
-      if (message['event'] === 'stopped' && showsText()) refocusConsole(session);
-      if (message['event'] === 'stopped' || message['request_seq'] === typed) typed = undefined;
-    },
-  };
-}

@@ -59,13 +59,11 @@ export const registerSimulation: Feature = (services) => {
       const session = await sessions.pick(uri, undefined);
       const movement =
         session.configuration['stopAt'] === 'phase' ? stepActionsIn(stepKeys.panel?.view)[request] : request;
-      stepKeys.panel?.keepFocus();
       await requestFromSession(session, movement, { threadId: clusterThread });
     };
   /** With a name, the actions that are given have their times. */
   const simulateFailover: Command = async (uri, given, name) => {
     if (isStringList(given) && typeof name === 'string') return start(uri, name, { faults: given });
-    if (!isStringList(given)) stepKeys.panel?.keepFocus();
     const actions = isStringList(given) ? given : await pickFaults(uri, server, groupOf(given));
     const faults =
       actions && (isStringList(given) ? actions.map((action) => `0s ${action}`) : await askForTimes(actions));
@@ -85,14 +83,12 @@ export const registerSimulation: Feature = (services) => {
   const moveGroup: Command = async (uri, group) => performAction(uri, await pickMove(uri, server, group));
   const injectFault: Command = async (uri, id) => {
     const session = await sessions.pick(uri, id);
-    stepKeys.panel?.keepFocus();
     const actions = (await pickInjected(uri, server, session.id)) ?? [];
     if (actions.length > 0) await requestFromSession(session, 'inject', { actions });
   };
   const branchHere: Command = async (uri, id, given) => {
     const original = await sessions.pick(uri, id);
     const { id: branchOf, name } = original;
-    stepKeys.panel?.keepFocus();
     const differences = isStringList(given) ? given : await pickDifference(uri, server, original);
     if (differences) await start(uri, `${name}, a branch`, { branchOf, differences });
   };
