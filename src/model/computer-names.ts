@@ -9,6 +9,10 @@ export function shortNameOf(name: string): string {
   return dot <= 0 || /^[\d.]+$/.test(key) ? key : key.slice(0, dot);
 }
 
+export function hasDomain(name: string): boolean {
+  return shortNameOf(name) !== name.toLowerCase();
+}
+
 /** Checks whether two names are equal, or one is the other without its domain. */
 export function isSameComputer(left: string, right: string): boolean {
   const leftKey = left.toLowerCase();
@@ -26,7 +30,7 @@ export function matchComputer(name: string, names: readonly string[]): string | 
 
 /** Returns a name with its domain, if other names give it exactly one. */
 export function fullNameOf(name: string, names: readonly string[]): string {
-  const withDomain = names.filter((other) => shortNameOf(other) !== other.toLowerCase());
+  const withDomain = names.filter(hasDomain);
   return matchComputer(name, withDomain) ?? name;
 }
 
@@ -43,8 +47,7 @@ export function distinctComputers(names: readonly string[]): readonly string[] {
 export function namesWithDomain(names: Iterable<string>): ReadonlyMap<string, readonly string[]> {
   const byShortName = new Map<string, string[]>();
   for (const name of names) {
-    const shortName = shortNameOf(name);
-    if (shortName !== name.toLowerCase()) append(byShortName, shortName, name);
+    if (hasDomain(name)) append(byShortName, shortNameOf(name), name);
   }
   return byShortName;
 }

@@ -14,7 +14,7 @@ import { unqualifiedName } from './share-names';
 export type ShareHost = Server | ClusterNode | VirtualMachine | Group;
 
 /** An element whose name a path `\\server\share` can contain. */
-export type Computer = Storage | ShareHost | Resource;
+export type PathElement = Storage | ShareHost | Resource;
 
 /** Checks whether a disk is a file share that belongs to no group. All connected nodes can use it at the same time. */
 export function isShare(cluster: Cluster, { key, values }: Disk): boolean {
@@ -140,9 +140,9 @@ export function providersOfShare(cluster: Cluster, path: string): readonly (Disk
 }
 
 /** Returns the elements that have the name of a computer. For a role, these are the resources that give it the name. */
-export function computersNamed(cluster: Cluster, computer: string): readonly Computer[] {
+export function computersNamed(cluster: Cluster, computer: string): readonly PathElement[] {
   const includesName = (names: readonly string[]): boolean => names.some((name) => isSameComputer(computer, name));
-  const partsOf = (role: Group): readonly Computer[] => [
+  const partsOf = (role: Group): readonly PathElement[] => [
     ...(includesName(ownNamesOfRole(role)) ? [role] : []),
     ...role.resources.filter((resource) => includesName(namesOfResource(resource))),
   ];

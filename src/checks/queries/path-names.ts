@@ -6,7 +6,7 @@ import type { Block, Word } from '../../language/tree';
 import { blocksIn } from '../../model/bind/element';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
-import { computerOfPath, computersNamed, fileShareOf, type Computer } from '../../model/shares';
+import { computerOfPath, computersNamed, fileShareOf, type PathElement } from '../../model/shares';
 import { present } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 
@@ -22,11 +22,11 @@ export interface PathName {
   readonly path: WrittenPath;
   readonly index: number;
   /** What the name refers to. A computer can be declared twice: as a storage, and as the server of its shares. */
-  readonly elements: readonly Computer[];
+  readonly elements: readonly PathElement[];
 }
 
 /** A path can be written with slashes or doubled backslashes. In a command line, it can be in quotation marks. */
-const sharePath = /^(\s*"?[\\/]{2,})([^\\/?"]+)([\\/]+)([^\\/"]+)/;
+const writtenSharePath = /^(\s*"?[\\/]{2,})([^\\/?"]+)([\\/]+)([^\\/"]+)/;
 
 /** Returns the labels and values of a block, and of those inside it, that begin with a path. */
 function pathsIn(block: Block): readonly WrittenPath[] {
@@ -42,7 +42,7 @@ function pathsIn(block: Block): readonly WrittenPath[] {
 }
 
 function namesInPath(cluster: Cluster, declaration: Declaration, path: WrittenPath): readonly PathName[] {
-  const match = sharePath.exec(path.text);
+  const match = writtenSharePath.exec(path.text);
   if (!match) return [];
   const [, prefix = '', server = '', separator = '', share = ''] = match;
   const standardPath = `\\\\${server}${path.text.slice(prefix.length + server.length).replaceAll(/[\\/]+/g, '\\')}`;

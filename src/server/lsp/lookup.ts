@@ -25,7 +25,7 @@ import { windowsPath } from '../../model/bind/read-value';
 import { blocksIn } from '../../model/bind/element';
 import type { Design } from '../../model/design';
 import { namespaces, type Namespace } from '../../model/kinds';
-import type { Computer } from '../../model/shares';
+import type { PathElement } from '../../model/shares';
 
 /** A document in its current version, and the design it belongs to. */
 export interface NamedSubject {
@@ -95,6 +95,8 @@ interface NameAt {
   readonly span: Span;
   /** The declaration that the name refers to. At a declaration, it is the name itself. */
   readonly declared: DeclaredName;
+  /** In a path: the name as it is written there, which can be a computer name or an address. */
+  readonly inPath?: string;
 }
 
 /** Blocks with references that are not in attributes: witnesses, and names in statements. */
@@ -129,7 +131,8 @@ export function nameAt({ design }: NamedSubject, { declaration, offset, blocks }
   if (reference && meaning) return { span: reference.ref.place.span, declared: meaning };
   const inPath = pathNamesIn(design.cluster, declaration).find(({ place }) => spanTouches(place.span, offset));
   const [computer] = inPath?.elements ?? [];
-  if (inPath && computer) return { span: inPath.place.span, declared: declaredNameOf(design.cluster, computer) };
+  if (inPath && computer)
+    return { span: inPath.place.span, declared: declaredNameOf(design.cluster, computer), inPath: inPath.name };
   const block = blocks.at(-1);
   const label = block?.label;
   if (!label || !spanTouches(label.span, offset)) return undefined;
@@ -204,7 +207,7 @@ export function placesOfName({ declared, references }: ElementUses): readonly Pl
 }
 
 /** Returns a function that checks whether an element is the one with a declared name. */
-export function isDeclaredAs({ place }: DeclaredName): (element: Computer) => boolean {
+export function isDeclaredAs({ place }: DeclaredName): (element: PathElement) => boolean {
   return (element) => isSamePlace(blockLabelOf(element), place);
 }
 

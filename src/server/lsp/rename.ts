@@ -38,7 +38,7 @@ import { configurationName } from '../../model/implied/plan';
 import { labelOfKind } from '../../model/kinds';
 import { machinesOf } from '../../model/owners';
 import { unqualifiedName } from '../../model/share-names';
-import { computersNamed, type Computer } from '../../model/shares';
+import { computersNamed, type PathElement } from '../../model/shares';
 import { unique } from '../../util/arrays';
 import { capitalised, withArticle } from '../../util/text';
 import { fileNameOf } from '../../util/file-key';
@@ -67,8 +67,13 @@ export function renameRangeAt(
   const where = syntaxAt(subject.document, position);
   const name = nameAt(subject, where);
   const range = name && subject.document.rangeOf({ declaration: where.declaration, span: name.span });
-  const share = name && findShare(subject.design.cluster, name.declared);
-  return range && { range, placeholder: share ? unqualifiedName(share) : name.declared.name };
+  return range && { range, placeholder: writtenNameOf(subject.design.cluster, name.declared) };
+}
+
+/** A share is written without its role. */
+function writtenNameOf(cluster: Cluster, declared: DeclaredName): string {
+  const share = findShare(cluster, declared);
+  return share ? unqualifiedName(share) : declared.name;
 }
 
 /** Words with a meaning of their own in the statements of a scenario. Names equal to them need quotes there. */
@@ -208,7 +213,11 @@ function joinRenamings(all: readonly Renaming[]): Renaming {
   const refused = all.find((one) => 'refused' in one);
   if (refused) return refused;
   const edits = all.flatMap((one) => ('edits' in one ? one.edits : []));
-  return { edits: unique(edits, ({ uri, range }) => [uri, range]) };
+  const different = unique(edits, ({ uri, range, newText }) => [uri, range, newText]);
+  const hasConflict = unique(different, ({ uri, range }) => [uri, range]).length < different.length;
+  return hasConflict
+    ? { refused: 'This would change one text in two ways. Rename it in the text.' }
+    : { edits: different };
 }
 
 /** Returns the elements that keep one name: a role and its virtual machine of the same name, or else only the element. */
@@ -223,7 +232,7 @@ function elementsSharingName({ cluster }: Design, declared: DeclaredName): reado
 }
 
 /** Returns the edit for the `computer_name` of a network name, if that is the old name. */
-function renameComputerName(computer: Computer, oldName: string, newName: string): readonly Edit[] {
+function renameComputerName(computer: PathElement, oldName: string, newName: string): readonly Edit[] {
   const written = computer.kind === 'network_name' ? computer.values.computer_name : undefined;
   if (written === undefined || !isSameComputer(written, oldName)) return [];
   const newText = writeString(replacedComputerName(written, oldName, newName));
@@ -239,9 +248,9 @@ function isComputer(cluster: Cluster, declared: DeclaredName): boolean {
 function renameWithPaths(design: Design, declared: DeclaredName, name: string): DesignEdits {
   const { cluster } = design;
   const share = findShare(cluster, declared);
-  const oldName = share ? unqualifiedName(share) : declared.name;
+  const oldName = writtenNameOf(cluster, declared);
   const chosen = elementsSharingName(design, declared);
-  const isChosen = (element: Computer): boolean => chosen.some((other) => isDeclaredAs(other)(element));
+  const isChosen = (element: PathElement): boolean => chosen.some((other) => isDeclaredAs(other)(element));
   const inChosenPaths = elementsOfPathNames(pathNamesFor(design, isChosen, oldName));
   const pathNames = pathNamesFor(design, (element) => inChosenPaths.includes(element), oldName);
   const computers = elementsOfPathNames(pathNames);
@@ -272,7 +281,12 @@ export function renameAt(subject: NamedSubject, position: Position, newName: str
   const { design } = subject;
   const found = nameAt(subject, syntaxAt(subject.document, position));
   if (!found) return { refused: 'Select the name of an element to rename it.' };
-  const renaming = renameWithPaths(design, found.declared, withoutQuotes(newName));
+  const { declared, inPath } = found;
+  if (inPath !== undefined && !isSameComputer(inPath, writtenNameOf(design.cluster, declared)))
+    return {
+      refused: `${inPath} is a setting of ${declared.name}. Change it in the Properties view, and paths follow.`,
+    };
+  const renaming = renameWithPaths(design, declared, withoutQuotes(newName));
   if ('refused' in renaming) return renaming;
   const edits = renaming.edits.filter(({ place }) => locationOfPlace(design, place));
   return { edits: placedEdits(edits, design.documents) ?? [] };

@@ -53,6 +53,7 @@ describe('renaming', () => {
     ['a/b', `server FS¦\n${witness('\\\\FS\\W')}`, 'This name is used in a path, so it cannot contain /.'],
     ['V', `server FS¦\nvirtual_machine V\n${witness('\\\\FS\\W')}`, 'A virtual machine is also named V, so'],
     ['FS', `server FS\nvirtual_machine V¦\n${witness('\\\\FS\\W')}`, 'A server is also named FS, so'],
+    ['X', `group G { network_name N { computer_name = "FS" } }\n${witness('\\\\F¦S\\W')}`, 'FS is a setting of N.'],
   ])('refuses the name %s', (name, source, expected) => {
     expect(renamed(source, name)).toContain(expected);
   });
@@ -70,6 +71,16 @@ describe('renaming', () => {
     await form.set('network_name.computer_name', typed);
     expect(form.text).toContain(attribute);
     expect(form.text).toContain(witness(`\\\\${server}\\W`));
+  });
+
+  it.each([
+    ['N', 'network_name.computer_name', 'FS', 'A server is also named FS'],
+    ['A', 'ip_address.address', '', 'A path contains this address'],
+  ])('refuses in the form of %s', async (name, field, typed, expected) => {
+    const role = 'group G { network_name N  ip_address A { address = "10.0.0.5" } }';
+    const design = `server FS\n${role}\n${witness('\\\\FS\\W')}\n${user('\\\\10.0.0.5\\VMs\\u.vhdx')}`;
+    const form = (await FormUser.open(design)).select([`resource:${name}`]);
+    expect(await form.set(field, typed)).toContain(expected);
   });
 });
 

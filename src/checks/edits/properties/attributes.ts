@@ -5,7 +5,7 @@ import { isBareName, writeName, writeString } from '../../../language/tokens';
 import type { Attribute, Value } from '../../../language/tree';
 import type { Design } from '../../../model/design';
 import { groupBy } from '../../../util/arrays';
-import { followComputerName } from '../path-names';
+import { attributesInPaths, followComputerName } from '../path-names';
 import { expandShortForm } from '../short-form';
 import {
   addToList,
@@ -172,7 +172,7 @@ export function changeAttribute(
   attribute: FormAttribute,
   text: string,
 ): FormEdit {
-  const renamed = attribute.name === 'computer_name' ? selected : [];
+  const renamed = attributesInPaths.has(attribute.name) ? selected : [];
   const inPaths = renamed.map(({ label }) => followComputerName(design, label, withoutQuotes(text.trim())));
   return joinedEdits([changeValue(design, selected, attribute, text), ...inPaths]);
 }

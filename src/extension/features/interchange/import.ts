@@ -41,16 +41,21 @@ export async function showImport(services: Services, place: PagePlace, start: In
   let shown: ImportReview | undefined;
   /** Ends when the page shows the newest choices. */
   let reviewed = Promise.resolve();
+  /** Set while an edit of the files waits for a pause in typing. */
+  let timer: ReturnType<typeof setTimeout> | undefined;
   const review = (changes: Partial<InterchangeState>): Promise<void> => {
     state = { ...state, ...changes };
-    const { choices } = state;
-    if (changes.files) files = undefined;
+    const own = state;
+    const { choices } = own;
+    if (changes.files || timer) files = undefined;
+    clearTimeout(timer);
+    timer = undefined;
     shown = undefined;
     reviewed = page.show(state, async () => {
       files ??= await readChosenFiles(state.files);
       const result = await server.request(reviewImportRequest, { uri: page.id, files, choices });
       if ('refused' in result) return { type: 'refused', message: result.refused, asksForCommas: result.asksForCommas };
-      if (choices === state.choices) shown = result;
+      if (own === state) shown = result;
       return { type: 'review', files: fileNamesOf(state.files), review: result, choices };
     });
     return reviewed;
@@ -68,7 +73,7 @@ export async function showImport(services: Services, place: PagePlace, start: In
     create: {
       task: 'create the design',
       run: async () => {
-        await reviewed;
+        await (timer ? review({}) : reviewed);
         if (!shown || page.isClosed) return;
         const { name, text } = shown;
         page.dispose();
@@ -76,14 +81,12 @@ export async function showImport(services: Services, place: PagePlace, start: In
       },
     },
   });
-  let timer: ReturnType<typeof setTimeout> | undefined;
   page.add({ dispose: () => clearTimeout(timer) });
   page.add(
     vscode.workspace.onDidChangeTextDocument((event) => {
       if (!isEditOf(event, state.files)) return;
-      shown = undefined;
       clearTimeout(timer);
-      timer = setTimeout(() => void review({ files: state.files }), typingPause_ms);
+      timer = setTimeout(() => void review({}), typingPause_ms);
     }),
   );
   await review({});
