@@ -1,6 +1,7 @@
 /** Reads text that is not valid in the language, such as a path without quotes, as what the user probably meant. */
 
 import type { Problem } from './declaration';
+import { allKeywords } from './schema/schema';
 import { joinedDuration } from './schema/units';
 import { endOf, isBareName, isNumber, matchAt, writeString, type Token, type TokenKind } from './tokens';
 
@@ -38,12 +39,16 @@ export function wordBefore(at: number, tokens: readonly Token[]): Token | undefi
   return last?.end === at && (last.kind === 'name' || last.kind === 'number') ? last : undefined;
 }
 
-/** Returns the path at an offset, up to its last word with a backslash or an extension. The parser decides about further words. */
+/**
+ * Returns the path at an offset, up to its last word with a backslash or an extension. It ends before a keyword, which
+ * can begin a statement. The parser decides about further words.
+ */
 function pathAt(text: string, start: number): string {
   let at = endOf(startOfPath, text, start);
   let end = at;
   if (end === start) return '';
   for (let word = matchAt(wordInPath, text, at); word !== ''; word = matchAt(wordInPath, text, at)) {
+    if (allKeywords.has(word.trimStart())) break;
     const followsFile = at === end && fileExtension.test(text.slice(start, end));
     const continuesName = word.includes('\\') || fileExtension.test(word);
     if (followsFile && !continuesName) break;

@@ -2,7 +2,7 @@
 
 import type { Comment, Problem } from './declaration';
 import { lexHidden, lexInvalid, wordBefore, type PushToken, type ReportProblem } from './lexer-recovery';
-import { blocks } from './schema/schema';
+import { allKeywords } from './schema/schema';
 import { endOfLine } from './span';
 import { endOf, isNumber, matchAt, punctuation, type Token, type TokenKind } from './tokens';
 
@@ -93,7 +93,7 @@ const keywords = new Map<number, string[]>();
 
 const shapeOf = (text: string, start: number, end: number): number => (end - start) * 128 + text.charCodeAt(start);
 
-for (const word of new Set(Object.entries(blocks).flatMap(([kind, one]) => [kind, ...Object.keys(one.attributes)]))) {
+for (const word of allKeywords) {
   const shape = shapeOf(word, 0, word.length);
   keywords.set(shape, [...(keywords.get(shape) ?? []), word]);
 }

@@ -48,6 +48,11 @@ export function attributeSchema(block: BlockSchema, name: string): AttributeSche
   return Object.hasOwn(block.attributes, name) ? block.attributes[name] : undefined;
 }
 
+/** The keywords of all blocks and the names of all attributes. */
+export const allKeywords: ReadonlySet<string> = new Set(
+  [...table].flatMap(([keyword, schema]) => [keyword, ...Object.keys(schema.attributes)]),
+);
+
 /** Keywords that start a declaration at top level. */
 export const topKeywords: ReadonlySet<string> = new Set(
   [...table].filter(([, schema]) => schema.top === true).map(([keyword]) => keyword),

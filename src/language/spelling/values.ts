@@ -183,10 +183,16 @@ function isOnlyItem(schema: AttributeSchema, source: string, value: Value): bool
   return !separators.test(value.text) && !mayBeSeveral && !isAnswer(value);
 }
 
+/** Any other separator is a syntax error. */
+function isSeparatedByCommas(source: string, { items }: ListValue): boolean {
+  return items.slice(1).every(({ span }, index) => source.slice(items[index]?.span.end, span.start).includes(','));
+}
+
 function readList(schema: AttributeSchema, source: string, value: Value): StandardValue | undefined {
   if (value.kind !== 'list' && !isOnlyItem(schema, source, value)) return undefined;
   const list: ListValue = value.kind === 'list' ? value : { kind: 'list', span: value.span, items: [value] };
   const lacksBrackets = isBareList(list);
+  if (lacksBrackets && !isSeparatedByCommas(source, list)) return undefined;
   const endsUnquoted = lacksBrackets && source[list.span.end - 1] !== '"';
   if (endsUnquoted && mayContinueInComment(source, list.span.end)) return undefined;
   if (!lacksBrackets && (schema.type === 'references' || source[list.span.start] !== '[')) return undefined;

@@ -37,6 +37,11 @@ describe('text with two meanings', () => {
     [node('site = East DrainOnShutdown 0'), 'another attribute', 'DrainOnShutdown = 0', '"East DrainOnShutdown 0"'],
     ['group G { owner = A Priority High }', 'another attribute', 'A  priority = High', '"A Priority High"'],
     [`site East\n${node('site = East Primary')}`, 'also mean East', 'East /* Primary */', '"East Primary"'],
+    ['group G { owner = "A\\B" }', 'No node is named', '= A }', '= B }'],
+    ['group G { preferred_owners = ["A/B"] }', 'No node is named', '[A]', '[B]'],
+    ['group G { owner = "A.example.com / B.example.com" }', 'No node is named', '= A }', '= B }'],
+    [vm('configuration_path = E:\\V owner B'), 'another attribute', '"E:\\V"  owner = B', '"E:\\V owner B"'],
+    [vm('configuration_path = E:\\V priority high'), 'another attribute', 'priority = high', '"E:\\V priority high"'],
     ['site DR Site South', 'another block', 'site DR\nsite South', 'site "DR Site South"'],
   ])('%j is told %j, and offered %j and %j', (typed, cause, ...meanings) => {
     const text = `cluster C\n${around}${typed}`;
@@ -47,6 +52,18 @@ describe('text with two meanings', () => {
     expect(fixes.filter(({ preferred }) => preferred)).toEqual([]);
     const results = fixes.map((fix) => fixed(document, fix)).join();
     for (const meaning of meanings) expect(results).toContain(meaning);
+    expect(fixText(text).text).toContain(typed);
+  });
+
+  it.each([
+    vm('virtual_switches = LAN; clustered'),
+    'network L { virtual_switches = LAN; clustered }',
+    'group G { preferred_owners = A; failback }',
+    'group G { preferred_owners = A; B; X }',
+  ])('%j is not made a list', (typed) => {
+    const text = `cluster C\n${around}${typed}`;
+    const messages = findingsOf(text).findings.map(({ message }) => message);
+    expect(messages.join()).toContain("';' can also end the attribute.");
     expect(fixText(text).text).toContain(typed);
   });
 
@@ -80,6 +97,23 @@ describe('text with one meaning', () => {
     ['cluster C\ngroup G { preferred_owners = "A and B" }', 'cluster C\ngroup G { preferred_owners = [A, B] }'],
     ['group G { preferred_owners = A; priority = low }', 'group G { preferred_owners = [A]; priority = low }'],
     [vm('possible_owners = A; B vhd "E:\\a.vhdx"'), vm('possible_owners = [A, B] vhd "E:\\a.vhdx"')],
+    ['cluster C\ngroup G { owner = "EXAMPLE\\B" }', 'cluster C\ngroup G { owner = B }'],
+    [
+      `network L { virtual_switches = [X, Y] }\n${vm('virtual_switches = X; Y')}`,
+      `network L { virtual_switches = [X, Y] }\n${vm('virtual_switches = [X, Y]')}`,
+    ],
+    [
+      vm('configuration_path = E:\\V memory_demand 4GB workload api.prod'),
+      vm('configuration_path = "E:\\V" memory_demand = 4GB workload "api.prod"'),
+    ],
+    [
+      vm('configuration_path = E:\\V memory 1.5GB vhd E:\\data.vhdx'),
+      vm('configuration_path = "E:\\V" memory = 1.5GB vhd "E:\\data.vhdx"'),
+    ],
+    [
+      vm('configuration_path = E:\\V memory 1.5GB vhd data.vhdx'),
+      vm('configuration_path = "E:\\V" memory = 1.5GB vhd "data.vhdx"'),
+    ],
     ['cluster C { must_survive = "node, site" }', 'cluster C { must_survive = [node, site] }'],
     [vm('guest_os = Ubuntu 22.04 (64-bit)'), vm('guest_os = "Ubuntu 22.04 (64-bit)"')],
   ])('%j becomes %j', (typed, meant) => {
@@ -91,6 +125,8 @@ describe('text with one meaning', () => {
     vm('vhd «E:\\VM\\Virtual Hard Disks\\os.vhdx» { size = 100GB }'),
     vm('vhd «E:\\My Big VM (old)\\os disk 1.vhdx» processors = 2'),
     vm('vhd «E:\\a b c.vhdx» vhd «E:\\d e f.vhdx» # two\n'),
+    vm('vhd «E:\\old cluster files\\os.vhdx»'),
+    vm('vhd «E:\\VM\\second disk of V.vhdx» { size = 100GB }'),
     vm('iso = «E:\\ISO\\SQL Server 2022.iso»'),
     quorum('witness = «\\\\FILES\\Cluster Witness$»'),
     quorum('witness = «\\\\FILES\\Cluster Witness» local_account = true'),

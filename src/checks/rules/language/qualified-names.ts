@@ -54,9 +54,12 @@ export function matchQualifiedName(
   const name = lastPart(written);
   const alike = named(shortKeyOf(name));
   const same = alike.filter((other) => computers.has(other.kind) && isSameComputer(name, other.name));
-  if (same.length > 0) return { names: namesOf(same), isCertain: true, isDeclared: true };
   // Any part can be the name: `node.HV01`, `SQL01\INSTANCE`.
-  const parts = written.toLowerCase().split(/[\\/.:@]/);
+  const parts = written.toLowerCase().split(/\s*[\\/.:@]\s*/);
+  if (same.length > 0) {
+    const others = parts.filter((part) => part !== shortKeyOf(name)).flatMap(named);
+    return { names: namesOf([...same, ...others]), isCertain: others.length === 0, isDeclared: true };
+  }
   const inParts = parts.length > 1 ? parts.flatMap((part) => named(part).filter(({ key }) => key === part)) : [];
   const names = namesOf([...alike, ...inParts]);
   const isDeclared = inParts.some(({ kind }) => computers.has(kind));
