@@ -12,6 +12,7 @@ import type { VirtualMachine } from '../../model/elements';
 import { resolveInGroup } from '../../model/paths';
 import { networksOfSwitch } from '../../model/virtual-switches';
 import { distinct } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import { volumeChoices, volumeFinder, type FileRoot } from '../edits/move-to-volume';
 import { fileFormat } from '../edits/new-machines';
 import { attributeIn, containsComment, removeKeepingComments, setAttribute } from '../edits/text';
@@ -22,6 +23,10 @@ import { replaceBy, textsOf } from './beside';
 /** Maximum number of volumes or virtual hard disks to choose from. */
 const maxChoices = 5;
 
+// Both read the paths of all virtual machines, and each of these can have a finding.
+const volumeChoicesOf = memoize(volumeChoices);
+const volumeFinderOf = memoize(volumeFinder);
+
 /** Returns the sizes in `100 GB` or `[100GB, 2TB]`. None for any other value. */
 function sizesIn({ declaration }: VirtualMachine, { value }: Attribute): readonly string[] {
   if (!value) return [];
@@ -31,13 +36,13 @@ function sizesIn({ declaration }: VirtualMachine, { value }: Attribute): readonl
 }
 
 function volumeNamedBy(cluster: Cluster, { value }: Attribute): FileRoot | undefined {
-  const root = volumeFinder(cluster)(textsOf(value).join());
+  const root = volumeFinderOf(cluster)(textsOf(value).join());
   return 'refused' in root ? undefined : root;
 }
 
 /** Leaves out the disks of other roles. */
 function usableVolumes(cluster: Cluster, { group }: VirtualMachine): readonly FileRoot[] {
-  return volumeChoices(cluster).filter(({ path }) => {
+  return volumeChoicesOf(cluster).filter(({ path }) => {
     const found = resolveInGroup(cluster, path, group);
     if (found.kind !== 'volume') return true;
     return found.disk.values.shared_volume || cluster.diskResources.get(found.disk.key)?.group === group;
