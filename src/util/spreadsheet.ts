@@ -14,6 +14,24 @@ export const subtotalName = new RegExp(`(?:^|[\\s(:])${sumWords}(?:$|[\\s):])`, 
 /** What Excel shows in place of a value, in several languages: `#N/A`, `#NV`, `#REF!`, `#NAME?`, `#¡VALOR!` or `####`. */
 export const errorValue = /^#(?:n\/[ad]|nv|[¡¿]?[\p{L}\d/]+[!?]|#+)$/iu;
 
+/** Returns a name in lower case, with only its letters and digits. */
+export function columnKey(text: string): string {
+  return text
+    .normalize('NFKD')
+    .replace('#', 'num')
+    .toLowerCase()
+    .replace(/[^a-z0-9]/g, '');
+}
+
+const unitAtEnd = /^(.+?)(?:in)?([kmgt]i?b|bytes)$/;
+
+/** Returns the key of a title, and the unit at its end: `RAM (MB)` has `ram` and `mb`. The unit can be empty. */
+export function splitColumnKey(title: string): { readonly key: string; readonly unit: string } {
+  const whole = columnKey(title);
+  const [, key = whole, unit = ''] = unitAtEnd.exec(whole) ?? [];
+  return { key, unit };
+}
+
 /** Texts that Excel would turn into a formula, a number, a date or a truth value, after any apostrophes. */
 const convertedByExcel =
   /^'*\s*(?:[=+\-@]|(?:\d[\d\s.,:/%e+-]*|true|false|(?:\d+[ -]?)?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[ -]?\d*)$)/i;

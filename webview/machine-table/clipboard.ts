@@ -3,6 +3,7 @@
 import type { ColumnHead, MachineColumn, SheetRow } from '../../src/protocol/machine-table';
 import {
   readClipboard,
+  splitColumnKey,
   spreadsheetRows,
   subtotalName,
   sumName,
@@ -10,7 +11,7 @@ import {
   writeCsv,
   type TextRows,
 } from '../../src/util/spreadsheet';
-import { formatCount, formatSome } from '../../src/util/text';
+import { formatCount, formatSome, paragraph } from '../../src/util/text';
 import { newRow } from './rows';
 import type { TableState } from './state';
 import { filledCells, readTitledSheet, type TitledSheet } from './titles';
@@ -52,6 +53,11 @@ const isTotal = (name: string): boolean => sumName.test(name) || subtotalName.te
 
 function describeSkipped(skipped: ReadonlySet<string>): string {
   return skipped.size > 0 ? `Not pasted: ${formatSome([...skipped])}.` : '';
+}
+
+/** The title of a single column can also be meant as a value. */
+function skippedTitle({ titles }: TitledSheet): readonly string[] {
+  return titles.length === 1 ? titles.map((title) => `the title “${title.trim()}”`) : [];
 }
 
 /** `ids` are the rows for the lines. A line without one becomes a virtual machine. */
@@ -102,7 +108,8 @@ function previewSheet(state: TableState, sheet: TitledSheet): string | undefined
   const existing = new Map(table.columns[0]?.cells.map(({ text }) => [text.trim().toLowerCase(), text]));
   const shown = new Set(ids.map((id) => state.cell(id, 'name').text.trim().toLowerCase()));
   const headingRows = above.filter((line) => filledCells(line).length > 0).length;
-  const skipped = new Set(headingRows > 0 ? [`${formatCount(headingRows, 'row')} above the titles`] : []);
+  const heading = headingRows > 0 ? [`${formatCount(headingRows, 'row')} above the titles`] : [];
+  const skipped = new Set([...heading, ...skippedTitle(sheet)]);
   const rows: SheetRow[] = [];
   for (const line of lines.filter((cells) => filledCells(cells).length > 0)) {
     const name = line[nameAt]?.trim() ?? '';
@@ -119,26 +126,15 @@ function previewSheet(state: TableState, sheet: TitledSheet): string | undefined
 }
 
 /** Empty lines at the end only clear cells that are selected. */
-function linesToPaste(clipboard: string, selectedRows: number): TextRows {
-  const lines = readClipboard(clipboard);
+function linesToPaste(lines: TextRows, selectedRows: number): TextRows {
   const filledLength = lines.findLastIndex((line) => filledCells(line).length > 0) + 1;
   return lines.length === selectedRows ? lines : lines.slice(0, Math.max(1, filledLength));
 }
 
-/** Pastes from the first selected cell on. With titles, columns are found by these, and rows by their names. */
-export function pasteCells(state: TableState, clipboard: string): void {
+function pasteAtSelection(state: TableState, pasted: TextRows, columns: readonly ColumnHead[]): void {
   const { rows } = state;
-  const { columns: shown, allColumns } = rows.table;
-  const columns = shown.slice(shown.findIndex((_, column) => rows.isSelected({ column })));
-  const values = [...(shown[0]?.cells.map(({ text }) => text) ?? []), ...(columns[0]?.choices ?? [])];
-  const sheet = readTitledSheet(clipboard, { heads: allColumns, selected: columns[0], values });
-  if (sheet) {
-    const refusal = previewSheet(state, sheet);
-    state.notice = refusal && `Nothing was changed. ${refusal}`;
-    return;
-  }
   const selected = rows.selectedIds();
-  const lines = linesToPaste(clipboard, selected.length);
+  const lines = linesToPaste(pasted, selected.length);
   const [first = []] = lines;
   if (lines.length === 1 && first.length === 1 && selected.length > 0) return fillCells(state, () => first[0] ?? '');
   if (selected.length > 0 && selected.length % lines.length === 0)
@@ -149,4 +145,29 @@ export function pasteCells(state: TableState, clipboard: string): void {
       selected,
     );
   pasteLines(state, lines, columns, rows.ids.slice(rows.ids.indexOf(selected[0] ?? newRow), -1));
+}
+
+/** Checks whether a sheet is only the values of the selected column, which mean the same without their title. */
+function isPlainColumn({ titles, nameAt, lines }: TitledSheet): boolean {
+  const hasUnit = titles.some((title) => splitColumnKey(title).unit !== '');
+  const hasValues = lines.some((line) => filledCells(line).length > 0);
+  return nameAt === undefined && titles.length === 1 && !hasUnit && hasValues;
+}
+
+/** Pastes from the first selected cell on. With titles, columns are found by these, and rows by their names. */
+export function pasteCells(state: TableState, clipboard: string): void {
+  const { rows } = state;
+  const { columns: shown, allColumns } = rows.table;
+  const columns = shown.slice(shown.findIndex((_, column) => rows.isSelected({ column })));
+  const values = [...(shown[0]?.cells.map(({ text }) => text) ?? []), ...(columns[0]?.choices ?? [])];
+  const sheet = readTitledSheet(clipboard, { heads: allColumns, selected: columns[0], values });
+  if (!sheet) return pasteAtSelection(state, readClipboard(clipboard), columns);
+  if (isPlainColumn(sheet)) {
+    state.notice = undefined;
+    pasteAtSelection(state, sheet.lines, columns);
+    state.notice = paragraph(state.notice ?? '', describeSkipped(new Set(skippedTitle(sheet))));
+    return;
+  }
+  const refusal = previewSheet(state, sheet);
+  state.notice = refusal && `Nothing was changed. ${refusal}`;
 }

@@ -1,7 +1,7 @@
 /** Finds the row of titles in pasted text, and the column with the names. The update matches the other columns. */
 
 import type { ColumnHead } from '../../src/protocol/machine-table';
-import { readClipboard, type TextRows } from '../../src/util/spreadsheet';
+import { readClipboard, splitColumnKey, type TextRows } from '../../src/util/spreadsheet';
 
 export interface TitledSheet {
   /** The rows above the titles, such as a heading. */
@@ -26,18 +26,19 @@ const maxHeadingRows = 10;
 export const filledCells = (line: readonly string[] = []): readonly string[] =>
   line.filter((text) => text.trim() !== '');
 
-/** Returns the letters and digits of a title in lower case, without a unit at its end. */
-function keyOf(title: string): string {
-  const key = title.toLowerCase().replace(/[^\p{L}\d]/gu, '');
-  return key.replace(/(?<=.)(?:in)?[kmgt]i?b$/, '');
-}
+const keyOf = (title: string): string => splitColumnKey(title).key;
 
 const keysOf = ({ label, titles = [] }: ColumnHead): readonly string[] => [...titles, label].map(keyOf);
 
-function nameColumnIn(line: readonly string[], { heads, selected }: PasteTarget): number | undefined {
+function beginsAsSelection([first = '']: readonly string[], { selected }: PasteTarget): boolean {
+  return selected !== undefined && keysOf(selected).includes(keyOf(first));
+}
+
+function nameColumnIn(line: readonly string[], target: PasteTarget): number | undefined {
+  const { heads, selected } = target;
   const keys = line.map(keyOf);
   // Host can be the title of the names or of the owners. In the first column, the selection decides.
-  const isOfSelected = selected !== undefined && selected.key !== 'name' && keysOf(selected).includes(keys[0] ?? '');
+  const isOfSelected = selected?.key !== 'name' && beginsAsSelection(line, target);
   if (isOfSelected && line.length === 1) return undefined;
   const nameKeys = heads.filter(({ key }) => key === 'name').flatMap(keysOf);
   return nameKeys.map((key) => keys.indexOf(key)).find((index) => index >= 0);
@@ -55,8 +56,7 @@ function isTitleRow(line: readonly string[], isAtStart: boolean, target: PasteTa
   if (hasNames && titles.length > 2) return true;
   const clearTitles = titles.filter((text) => !values.has(text.trim().toLowerCase()));
   if (hasFigures || clearTitles.length === 0) return false;
-  const beginsAsSelection = target.selected !== undefined && keysOf(target.selected).includes(keyOf(line[0] ?? ''));
-  return hasNames || beginsAsSelection || clearTitles.length > 1;
+  return hasNames || beginsAsSelection(line, target) || clearTitles.length > 1;
 }
 
 function titledSheetIn(lines: TextRows, target: PasteTarget): TitledSheet | undefined {
@@ -75,6 +75,13 @@ function titledSheetIn(lines: TextRows, target: PasteTarget): TitledSheet | unde
   return sheets.find(({ titles, nameAt }) => nameAt !== undefined && filledCells(titles).length > 1) ?? sheets[0];
 }
 
+/** In a single column, a title looks like a value. It must be that of the selected column. Only names have a heading. */
+function titledColumnIn(lines: TextRows, target: PasteTarget): TitledSheet | undefined {
+  const sheet = titledSheetIn(lines, target);
+  if (!sheet || !beginsAsSelection(sheet.titles, target)) return undefined;
+  return sheet.nameAt !== undefined || sheet.above.length === 0 ? sheet : undefined;
+}
+
 /** Returns undefined for cells without titles. Only the titles can show that a text is that of a CSV file. */
 export function readTitledSheet(clipboard: string, target: PasteTarget): TitledSheet | undefined {
   const lines = readClipboard(clipboard);
@@ -83,5 +90,7 @@ export function readTitledSheet(clipboard: string, target: PasteTarget): TitledS
   const ofFile = separators
     .map((separator) => titledSheetIn(readClipboard(clipboard, separator), target))
     .find((sheet) => sheet?.nameAt !== undefined && sheet.titles.length > 1);
-  return ofFile ?? titledSheetIn(lines, target);
+  if (ofFile) return ofFile;
+  const isOneColumn = lines.every(({ length }) => length <= 1);
+  return isOneColumn ? titledColumnIn(lines, target) : titledSheetIn(lines, target);
 }

@@ -2,19 +2,16 @@
 
 import { volumeFinder } from '../../checks/edits/move-to-volume';
 import { nodeKey } from '../../interchange/import/cluster/records';
-import {
-  columnKey,
-  powerStateWords,
-  relevantColumn,
-  type InventoryUnit,
-} from '../../interchange/import/inventory/columns';
+import { powerStateWords, relevantColumn, type InventoryUnit } from '../../interchange/import/inventory/columns';
 import { columnsWithNames } from '../../interchange/import/inventory/named-columns';
+import { wholeNumberIn } from '../../interchange/import/inventory/numbers';
 import { tableOf, type Column } from '../../interchange/import/inventory/sheets';
 import { nameIn } from '../../interchange/import/inventory/targets';
 import type { Design } from '../../model/design';
 import type { ColumnHead } from '../../protocol/machine-table';
 import type { ListedMachine, MachineList } from '../../protocol/update';
 import { distinct, sumBy } from '../../util/arrays';
+import { columnKey } from '../../util/spreadsheet';
 import { formatList, formatSome } from '../../util/text';
 import { stateIn } from '../machine-table/changes';
 import { machineColumnsOf, roundedMb } from '../machine-table/columns';
@@ -40,8 +37,8 @@ const cellOf = ({ otherCells }: ListedMachine, { title }: Column): string => oth
 /** Gives a plain number the unit of its title. */
 function withUnit(text: string, unit: InventoryUnit | undefined): string {
   if (unit === undefined || !/\d\s*$/.test(text)) return text;
-  if (unit !== 'bytes') return `${text} ${unit}`;
-  return /^[\d\s]+$/.test(text) ? `${roundedMb(Number(text.replaceAll(/\s/g, '')))} MB` : text;
+  const bytes = unit === 'bytes' ? wholeNumberIn(text) : NaN;
+  return Number.isNaN(bytes) ? `${text} ${unit}` : `${roundedMb(bytes)} MB`;
 }
 
 /** Gives each column of the table at most one of the sheet. */

@@ -1,6 +1,7 @@
 /** The column names and units of inventories. To read one more spelling of a column, add it to a table here. */
 
 import { standardUnit } from '../../../language/schema/units';
+import { columnKey, splitColumnKey } from '../../../util/spreadsheet';
 
 /** Units of sizes, each 1024 times the one before it. */
 export const inventoryUnits = ['bytes', 'KB', 'MB', 'GB', 'TB'] as const;
@@ -383,18 +384,8 @@ export function unitNamed(text: string): InventoryUnit | undefined {
   return inventoryUnits.find((unit) => unit === standard);
 }
 
-const unitAtEnd = /^(.+?)(?:in)?([kmgt]i?b|bytes)$/;
 const unitInBrackets = /[([]\s*(?:in |en )?(\w+)\s*[)\]]/i;
 const unitAsWord = /(?:^|[\s_])(?:in |en )?([KMGT]i?B|(?<=en )[KMGT]o)(?:[\s_]+(?:of\s+)?|$)/i;
-
-/** Returns a name in lower case, with only its letters and digits. */
-export function columnKey(text: string): string {
-  return text
-    .normalize('NFKD')
-    .replace('#', 'num')
-    .toLowerCase()
-    .replace(/[^a-z0-9]/g, '');
-}
 
 /** Splits a header such as `Provisioned Memory (MiB)`, `MemoryGB` or `GB RAM`. */
 export function parseHeader(text: string): ColumnHeader {
@@ -402,7 +393,7 @@ export function parseHeader(text: string): ColumnHeader {
     const unit = unitNamed(pattern.exec(text)?.[1] ?? '');
     if (unit) return { key: columnKey(text.replace(pattern, '')), unit };
   }
-  const [, key = columnKey(text), unit = ''] = unitAtEnd.exec(columnKey(text)) ?? [];
+  const { key, unit } = splitColumnKey(text);
   return { key, unit: unitNamed(unit) };
 }
 

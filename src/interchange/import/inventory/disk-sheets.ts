@@ -1,7 +1,8 @@
 /** Looks for the sizes of disks in the sheets that no name or set of columns identifies, and says where else they might be. */
+import { columnKey } from '../../../util/spreadsheet';
 import { formatSome } from '../../../util/text';
 import type { Sheet } from '../read/csv';
-import { columnKey, ignoredSheets, inventoryFields } from './columns';
+import { ignoredSheets, inventoryFields } from './columns';
 import { diskNameColumns, diskNameIn } from './disk-names';
 import { NumberColumn, numberInCell } from './numbers';
 import {

@@ -1,7 +1,8 @@
 /** Decides by their contents which lists of an input are virtual machines and which are hosts, and which column has their names. */
+import { columnKey } from '../../../util/spreadsheet';
 import { nodeKey } from '../cluster/records';
 import { ImportError, type ImportReport } from '../remark';
-import { columnKey, deviceColumns, listSigns } from './columns';
+import { deviceColumns, listSigns } from './columns';
 import { withDiskSizeColumn } from './disk-sheets';
 import { processorColumn } from './processor-column';
 import {

@@ -45,6 +45,13 @@ function valueOf(digits: string | number, decimal: DecimalSign): number {
   return Number(`${whole.replace(/[.,]/g, '')}${fraction === undefined ? '' : `.${fraction}`}`);
 }
 
+/** Reads a number without decimals, such as one of bytes: `1,200` is 1200. NaN for any other text. */
+export function wholeNumberIn(text: string): number {
+  const digits = amountIn(text)?.digits ?? NaN;
+  const thousandsSign = ambiguous.exec(String(digits))?.[1] ?? ',';
+  return valueOf(digits, otherSign(thousandsSign));
+}
+
 /** TB is never guessed, because small numbers are more often a count. */
 const guessedUnits = inventoryUnits.filter((unit) => unit !== 'TB');
 

@@ -1,11 +1,11 @@
 /** Keeps the tiers and applications of an inventory, from the columns that the user has chosen. */
 import { durationUnits } from '../../../language/schema/units';
 import { distinct, groupBy } from '../../../util/arrays';
-import { errorValue } from '../../../util/spreadsheet';
+import { columnKey, errorValue } from '../../../util/spreadsheet';
 import { formatSome } from '../../../util/text';
 import { plainText, writeDraftName, type Draft } from '../draft';
 import { ImportError, type ImportReport } from '../remark';
-import { columnKey, columnKeys } from './columns';
+import { columnKeys } from './columns';
 import type { InventoryMachine } from './elements';
 import type { InventorySheet } from './sheets';
 

@@ -1,6 +1,7 @@
 /** Finds the lists of objects in what a program has written, however it wraps them, and makes a table of each. */
 import { append } from '../../../util/arrays';
-import { columnKey, listSigns } from '../inventory/columns';
+import { columnKey } from '../../../util/spreadsheet';
+import { listSigns } from '../inventory/columns';
 import { recognizeSheet } from '../inventory/sheets';
 import type { Cell, Sheet } from './csv';
 import { isFields, isList, listProperty, textProperty, type Fields, type InputValue } from './record';

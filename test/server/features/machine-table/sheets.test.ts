@@ -3,6 +3,8 @@ import { checkDesign } from '../../../../src/checks/check';
 import { fourMachines, hardware, TableUser } from './table-user';
 
 const open = (): TableUser => new TableUser([fourMachines]);
+const threeRoles =
+  hardware + ['A', 'B', 'C'].map((name) => `group ${name} { owner = H1  virtual_machine ${name} }\n`).join('');
 const addedNames = (user: TableUser): string => user.column('name').slice(4).join('|');
 
 describe('the titles of a pasted sheet', () => {
@@ -15,6 +17,9 @@ describe('the titles of a pasted sheet', () => {
     ['GB RAM', '12', 'memory', '12 GB'],
     ['"RAM\n(MB)"', '512', 'memory', '0.5 GB'],
     ['Memory (bytes)', '2147483648', 'memory', '2 GB'],
+    ['RAM (bytes)', '8,589,934,592', 'memory', '8 GB'],
+    ['RAM (bytes)', '8.589.934.592', 'memory', '8 GB'],
+    ['RAM (bytes)', '8 589 934 592,00', 'memory', '8 GB'],
     ['VM Memory Allocated', '12', 'memory', '12 GB'],
     ['Mémoire (Go)', '12', 'memory', '12 GB'],
     ['# CPU', '6', 'processors', '6'],
@@ -29,9 +34,10 @@ describe('the titles of a pasted sheet', () => {
   });
 
   it.each([
-    ['VM Name\nX01\nX02\n', 'X01|X02', undefined],
-    ['\uFEFF"Hostname"\r\nX01\r\n\r\n\r\n', 'X01', undefined],
-    ['Server list\n\nVM Name\nX01', 'X01', 'Not pasted: 1 row above the titles.'],
+    ['VM Name\nX01\nX02\n', 'X01|X02', 'Not pasted: the title “VM Name”.'],
+    ['Server\nX01\nX02', 'X01|X02', 'Not pasted: the title “Server”.'],
+    ['\uFEFF"Hostname"\r\nX01\r\n\r\n\r\n', 'X01', 'Not pasted: the title “Hostname”.'],
+    ['Server list\n\nVM Name\nX01', 'X01', 'Not pasted: 1 row above the titles and the title “VM Name”.'],
     ['Server\t\nStand\t5.1.\nVM\tRAM\nX01\t8', 'X01', 'Not pasted: 2 rows above the titles.'],
     ['Guest Name\tHost\nX01\tH1', 'X01', undefined],
     ['VM\tTicket\nX01\tCHG-1', 'X01', 'Columns that are not read: Ticket.'],
@@ -57,8 +63,18 @@ describe('the titles of a pasted sheet', () => {
   });
 
   it.each([
+    ['application', 'App\nCRM\nERP', 'CRM|ERP', 'Not pasted: the title “App”.'],
+    ['owner', 'Host\nH2', 'H2', 'Not pasted: the title “Host”.'],
+    ['application', 'Server\nCRM\nERP', 'Server|CRM|ERP', undefined],
+    ['application', 'Storage\nCRM', 'Storage|CRM', undefined],
+  ])('in the column %s, the single column %j gives %s', (key, text, cells, notice) => {
+    const user = new TableUser([threeRoles], { application: true }).select(0, key).paste(text);
+    const pasted = user.column(key).slice(0, cells.split('|').length);
+    expect([pasted.join('|'), user.state.notice]).toEqual([cells, notice]);
+  });
+
+  it.each([
     ['memory', 'RAM (MB)\n512', 'no column of names'],
-    ['owner', 'Host\nH2', 'no column of names'],
     ['name', 'Rechner\tRAM\tvCPU\nX01\t8\t2', 'no column of names'],
     ['name', 'VM\tRAM\n\t8', 'rows without a name'],
   ])('in the column %s, %j changes nothing', (key, text, message) => {
