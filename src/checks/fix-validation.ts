@@ -61,14 +61,14 @@ function mayBeInUnknownBlock(finding: Finding): boolean {
   const { declaration, span } = finding.place;
   const isMisplaced =
     finding.code === 'language/unknown-block' && isWordForBlock(declaration.text.slice(span.start, span.end));
-  if (finding.code === 'language/syntax') return hasPreferredFix(finding) || hasSeveralMeanings(finding);
+  if (finding.code === 'language/syntax') return hasPreferredFix(finding) || hasSeveralFixes(finding);
   return !isMisplaced || hasPreferredFix(finding);
 }
 
 /** The value of an unknown attribute was not checked. But if no fix makes it fit, another attribute was probably meant. */
 function mayBeInUnknownAttribute(finding: Finding): boolean {
   if (finding.code === 'language/wrong-type') return finding.fixes.length > 0;
-  if (finding.code === 'language/syntax' && hasSeveralMeanings(finding)) return true;
+  if (finding.code === 'language/syntax' && hasSeveralFixes(finding)) return true;
   return isHeldBack(finding) || (isUnreadableText(finding) && hasPreferredFix(finding));
 }
 
@@ -76,7 +76,7 @@ function hasPreferredFix({ fixes }: Finding): boolean {
   return fixes.some(({ preferred }) => preferred);
 }
 
-function hasSeveralMeanings({ fixes }: Finding): boolean {
+function hasSeveralFixes({ fixes }: Finding): boolean {
   return fixes.length > 1;
 }
 

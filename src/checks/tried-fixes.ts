@@ -35,7 +35,7 @@ interface Frame {
 }
 
 /** What is still wrong with a statement after its preferred fixes. */
-interface Doubt {
+interface RemainingProblem {
   readonly message: string;
   readonly isError: boolean;
   /** The statement after each fix of that finding. */
@@ -52,7 +52,7 @@ function fixedStatement(declaration: Declaration, statement: Span, { edits, snip
   return staysInside && !snippet ? editedText(declaration, statement, edits) : undefined;
 }
 
-function findDoubt(frame: Frame, statement: string, steps = maxSteps): Doubt | undefined {
+function findRemainingProblem(frame: Frame, statement: string, steps = maxSteps): RemainingProblem | undefined {
   const declaration = parseDeclaration('', frame.before + statement + frame.after);
   const span = { start: frame.before.length, end: frame.before.length + statement.length };
   const bound = bindDeclaration(declaration, { version: frame.version, blocks: new Map() });
@@ -64,7 +64,7 @@ function findDoubt(frame: Frame, statement: string, steps = maxSteps): Doubt | u
   if (!first) return undefined;
   const nextFix = findings.flatMap(({ fixes = [] }) => fixes).find(({ preferred }) => preferred);
   const next = nextFix && steps > 0 ? fixedStatement(declaration, span, nextFix) : undefined;
-  if (next !== undefined) return findDoubt(frame, next, steps - 1);
+  if (next !== undefined) return findRemainingProblem(frame, next, steps - 1);
   const readings = (first.fixes ?? []).flatMap((fix) => {
     const text = fixedStatement(declaration, span, fix);
     return text === undefined ? [] : { title: fix.title, statement: text };
@@ -89,15 +89,15 @@ function statementOf({ text }: Declaration, block: Block, attribute: Attribute):
 }
 
 /** The result for each frame and statement. A large design often repeats a mistake. */
-type KnownDoubts = Map<string, Doubt | undefined>;
+type KnownProblems = Map<string, RemainingProblem | undefined>;
 
-function cachedDoubt(known: KnownDoubts, frame: Frame, statement: string): Doubt | undefined {
+function cachedProblem(known: KnownProblems, frame: Frame, statement: string): RemainingProblem | undefined {
   const key = frame.before + statement;
-  if (!known.has(key)) known.set(key, findDoubt(frame, statement));
+  if (!known.has(key)) known.set(key, findRemainingProblem(frame, statement));
   return known.get(key);
 }
 
-function withTriedFix(version: Version, finding: Finding, known: KnownDoubts): Finding {
+function withTriedFix(version: Version, finding: Finding, known: KnownProblems): Finding {
   const fix = finding.fixes.find(({ preferred }) => preferred);
   const nesting = fix && nestingAt(finding.place);
   if (!fix || !nesting) return finding;
@@ -112,17 +112,17 @@ function withTriedFix(version: Version, finding: Finding, known: KnownDoubts): F
 
   const headers = nesting.map(({ block: { keyword, label } }) => `${keyword.text} ${label ? 'X ' : ''}{\n`);
   const frame = { before: headers.toReversed().join(''), after: '\n}'.repeat(headers.length), version };
-  const doubt = cachedDoubt(known, frame, statement);
-  if (!doubt) return finding;
-  const readings = doubt.readings.map(({ title, statement: newText }) => ({
+  const problem = cachedProblem(known, frame, statement);
+  if (!problem) return finding;
+  const readings = problem.readings.map(({ title, statement: newText }) => ({
     title,
     preferred: false,
     edits: [{ place: { declaration, span }, newText }],
   }));
-  const isReplaced = doubt.isError && readings.length > 0;
+  const isReplaced = problem.isError && readings.length > 0;
   const own = isReplaced ? finding.fixes.filter((other) => other !== fix) : finding.fixes;
   const fixes = [...withoutPreference(own), ...readings];
-  const message = `${finding.message} ${doubt.message}`;
+  const message = `${finding.message} ${problem.message}`;
   return { ...finding, message, fixes: unique(fixes, ({ title }) => [title]) };
 }
 
@@ -131,7 +131,7 @@ const triedFindings = new WeakMap<Finding, Finding>();
 
 /** Returns the findings after trying their fixes. One whose fix fails also names the cause, and offers its fixes. */
 export function withTriedFixes({ profile }: Cluster, findings: readonly Finding[]): readonly Finding[] {
-  const known: KnownDoubts = new Map();
+  const known: KnownProblems = new Map();
   return findings.map((finding) => {
     if (!triedCodes.has(finding.code)) return finding;
     const tried = triedFindings.get(finding) ?? withTriedFix(profile.version, finding, known);

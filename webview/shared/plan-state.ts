@@ -1,5 +1,12 @@
 /** The state of most planning pages: the values of the user, and the answers that follow. */
-import type { FromPlanPage, PlanPart, PlanResult, PlanValues, ToPlanPage } from '../../src/protocol/planning';
+import type {
+  FromPlanPage,
+  PlanAction,
+  PlanPart,
+  PlanResult,
+  PlanValues,
+  ToPlanPage,
+} from '../../src/protocol/planning';
 import { focusRefusedField, useDelay } from './Field';
 import { usePageState, type PageHost } from './host';
 
@@ -76,6 +83,37 @@ function reducePlan(shown: PlanState, message: ToPlanPage | Extract<FromPlanPage
 /** How long to wait after a change before it is sent, ms. */
 const sendDelay_ms = 150;
 
+/** Whether an action depends on the other fields of its page. It is not performed while one of them is refused. */
+const needsValidFields: Readonly<Record<PlanAction, boolean>> = {
+  useNodes: true,
+  showNodes: true,
+  usePriority: true,
+  showPriority: true,
+  addMachines: true,
+  stepThroughMore: true,
+  stepThroughPlan: true,
+  raisePriority: true,
+  addScenario: true,
+  saveChecklist: true,
+  showNetwork: true,
+  addTiers: true,
+  stepThroughCell: true,
+  addCellScenario: true,
+  setTolerance: false,
+  setGrowth: false,
+  setFreeSpace: false,
+  setPerCore: false,
+  setDrives: false,
+  setDriveSize: false,
+  setDriveType: false,
+  setStart: false,
+  setUpdateTime: false,
+  setOrder: false,
+  setMoveFirst: false,
+  setTier: false,
+  setFact: false,
+};
+
 type PlanAct = Omit<Extract<FromPlanPage, { type: 'act' }>, 'type'>;
 
 /** Returns the state of a page, a function that changes its values, and one that performs an action with them. */
@@ -88,8 +126,7 @@ export function usePlan(host: PlanHost): readonly [PlanState, (values: PlanValue
     sending.schedule(() => host.send({ type: 'change', values }));
   };
   const perform = (act: PlanAct): void => {
-    const setsOneField = act.action.startsWith('set');
-    if (!setsOneField && focusRefusedField()) return;
+    if (needsValidFields[act.action] && focusRefusedField()) return;
     sending.flush();
     host.send({ type: 'act', ...act });
   };

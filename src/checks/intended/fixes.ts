@@ -33,7 +33,7 @@ import {
   setAttribute,
   type BlockAt,
 } from '../edits/text';
-import { removeValues } from '../edits/value-fixes';
+import { removeValues, withoutPreference } from '../edits/value-fixes';
 import { unknownWordCodes } from '../queries/unparsed';
 import { attributeMoves, witnessMoves, type Nesting } from './misplaced';
 import { statementFixes, statementMoves } from './statements';
@@ -184,7 +184,7 @@ function isAmbiguous(cluster: Cluster, { code, place }: Finding): boolean {
 }
 
 function withoutGuesses(cluster: Cluster, finding: Finding, fixes: readonly Fix[]): readonly Fix[] {
-  return isAmbiguous(cluster, finding) ? fixes.map((fix) => ({ ...fix, preferred: false })) : fixes;
+  return isAmbiguous(cluster, finding) ? withoutPreference(fixes) : fixes;
 }
 
 const codesOfReading: ReadonlySet<string> = new Set([
@@ -244,11 +244,10 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
       const others = fixes.some(({ preferred }) => preferred) ? [] : otherMeanings(cluster, nesting, item);
       if (others.length > 0) return [...others, ...fixes];
       const clustering = unclustered.get(block.header);
-      if (clustering && suggestRoleSetting(item.name.text) !== undefined)
-        return clustering.map((fix) => ({ ...fix, preferred: false }));
+      if (clustering && suggestRoleSetting(item.name.text) !== undefined) return withoutPreference(clustering);
       const moves = attributeMoves(cluster, nesting, item);
       const isOnlyRenamed = moves.length === 0 && !namesOtherKind(cluster, nesting[0], item);
-      const all = isOnlyRenamed ? fixes : [...moves, ...fixes.map((fix) => ({ ...fix, preferred: false }))];
+      const all = isOnlyRenamed ? fixes : [...moves, ...withoutPreference(fixes)];
       if (all.length === 0)
         return isModelled(item.name.text, block.keyword.text) ? [] : asComment(declaration, item, false);
       const { name, value } = item;
