@@ -81,7 +81,11 @@ export function lexInvalid(text: string, at: number, tokens: Token[], push: Push
   if (string !== '') return lexOtherQuotes(string, at, push, report);
   if (/[\p{L}\p{N}]/u.test(bad) && !/^['‘’‚“”„«»]/.test(bad)) {
     const word = pathAt(text, at) || bad;
-    lexUnquoted(word, at, push, report);
+    // Before a value, these marks can exclude it.
+    const mayNegate = /^[-~]/.test(word) && ['=', '[', ','].includes(tokens.at(-1)?.kind ?? '');
+    const reportGuess: ReportProblem = (message, from, to, fix) =>
+      report(message, from, to, fix && { ...fix, isGuess: true });
+    lexUnquoted(word, at, push, mayNegate ? reportGuess : report);
     return at + word.length;
   }
   if (bad === '&&' || bad === '||') {

@@ -11,7 +11,7 @@ import type { Attribute, Value, Word } from '../tree';
 import { isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
 import { parseForeignList, startsNext, type Takes } from './foreign-list';
 import { parseNumberWithNoun } from './noun';
-import { parsePhrase, reportPathWithWords } from './phrase';
+import { parsePhrase, parseTextWithCommas, reportPathWithWords, reportSpacedItems } from './phrase';
 import { parseParts } from './quantity';
 import { beginsRespelledItem, respelledAttribute } from './spelling';
 import { isOperator, parseValue, startsItem } from './values';
@@ -68,8 +68,10 @@ function parseAfterName(
   const isEmpty = startsNextAttribute(cursor);
   const schema = schemaOf(parent, name.text);
   const type = schema?.type;
-  const path = parsePathWithWords(cursor, parent);
-  const hasValue = !path && !isEmpty && !(type === 'dependency' && skipListWithOr(cursor));
+  const phrase = isEmpty
+    ? undefined
+    : (parseTextWithCommas(cursor, parent, type) ?? parsePathWithWords(cursor, parent));
+  const hasValue = !phrase && !isEmpty && !(type === 'dependency' && skipListWithOr(cursor));
   const withNoun = hasValue ? parseNumberWithNoun(cursor, parent, name) : undefined;
   const written = hasValue && !withNoun ? parseWritten(cursor, parent, name.text, type) : undefined;
   const standard = written && schema && standardValue(schema, cursor.text, written);
@@ -79,7 +81,8 @@ function parseAfterName(
     cursor.respell(replacement);
   }
   if (written && !schema) acceptAnySpelling(cursor, name.text, written);
-  const value = path ?? withNoun ?? standard?.value ?? written;
+  if (type === 'strings' && written?.kind === 'list') reportSpacedItems(cursor, written.items);
+  const value = phrase ?? withNoun ?? standard?.value ?? written;
   if (isEmpty) cursor.report(`Expected a value after '${name.text} ='.`, span);
   else if (value !== undefined && (isNameWrong || isSignWrong)) {
     const meant = `${name.text}${keyWord ? ` ${writeName(keyWord.text)}` : ''} =`;

@@ -95,6 +95,12 @@ export class Cursor {
     while ((this.problems.at(-1)?.span.start ?? -1) >= span.start) this.problems.pop();
   }
 
+  /** Removes the errors that the parser has reported in a span, also if it has read further. */
+  withdrawReports({ start, end }: Span): void {
+    const first = this.problems.findLastIndex(({ span }) => span.start < start) + 1;
+    this.problems.push(...this.problems.splice(first).filter(({ span }) => span.start >= end));
+  }
+
   /** Notes the standard spelling for a part of the current statement. */
   respell(replacement: Replacement): void {
     this.replacements.push(replacement);

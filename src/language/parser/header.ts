@@ -1,5 +1,6 @@
 /** Recognizes block headers in the syntax of other languages, and offers the correct form. */
 
+import { fileExtension } from '../lexer-recovery';
 import { areSiblingNames } from '../../util/text';
 import { attributeSchema, blockSchema, mayContain } from '../schema/schema';
 import { knownUnit } from '../schema/units';
@@ -262,6 +263,9 @@ export function foreignHeader(cursor: Cursor, parent: string | undefined): Forei
   if (!from || !to) return undefined;
   const written = isNameRight ? cursor.text.slice(name.span.start, name.span.end) : label && writeName(label.text);
   const dropsWord = isSecondKind && !declaringWord.test(first?.text ?? '');
+  // The name of a folder can contain a comma.
+  const mayBeOnePath =
+    blockSchema(keyword)?.label === 'path' && furtherNames.length > 0 && !fileExtension.test(joinedText(names));
   const hasFactInName = [names, ...furtherNames].some(
     (name) => hasValueInName(name) || hasSettingInName(name, keyword),
   );
@@ -273,7 +277,7 @@ export function foreignHeader(cursor: Cursor, parent: string | undefined): Forei
     span: { start: cursor.peek().start, end: last.end },
     wrong: { start: from.start, end: to.end },
     meant: [keyword, ...(written === undefined ? [] : [written]), ...(body === 'none' ? [] : ['{'])].join(' '),
-    isGuess: dropsWord || mayBeTwoBlocks || hasFactInName,
+    isGuess: mayBeOnePath || dropsWord || mayBeTwoBlocks || hasFactInName,
     body,
     closer: closers[last.kind],
   };

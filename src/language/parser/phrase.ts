@@ -3,6 +3,7 @@
 import { fileExtension } from '../lexer-recovery';
 import { isBlockName, mayContain } from '../schema/schema';
 import { knownUnit } from '../schema/units';
+import { coveringSpan } from '../span';
 import { attributeVocabulary, booleanVocabulary, spellingKey } from '../spelling/vocabulary';
 import { writeString, type Token } from '../tokens';
 import type { Value } from '../tree';
@@ -95,6 +96,68 @@ export function reportPathWithWords(cursor: Cursor, parent: string | undefined, 
   const fix = { title: 'Add quotation marks', span, newText: writeString(text), isGuess };
   cursor.report(`'${text}' needs quotation marks, because it contains spaces.`, span, fix);
   return end - at;
+}
+
+/** Checks whether the token at a distance is a part of the text with commas before it. */
+function continuesAfterComma(cursor: Cursor, parent: string | undefined, at: number): boolean {
+  const token = cursor.peek(at);
+  const next = cursor.peek(at + 1);
+  if (token.kind === ',') return onSameLine(token);
+  if (!isPlainWord(cursor, token) || token.start > cursor.peek(at - 1).end + 1) return false;
+  if (cursor.peek(at - 1).kind !== ',') return !beginsItem(cursor, parent, at);
+  return !onSameLine(next) || !(isSign(next) || next.kind === '{' || isQuoted(cursor, next));
+}
+
+/**
+ * Reads `lab system, state off` as one text, so that no fix removes its comma or makes a setting of its words. Undefined
+ * for any other value, and for a list of single words.
+ */
+export function parseTextWithCommas(
+  cursor: Cursor,
+  parent: string | undefined,
+  type: string | undefined,
+): Phrase | undefined {
+  if ((type !== 'string' && type !== 'strings' && type !== 'path') || !isPlainWord(cursor, cursor.peek()))
+    return undefined;
+  let count = 1;
+  while (continuesAfterComma(cursor, parent, count)) count += 1;
+  while (cursor.peek(count - 1).kind === ',') count -= 1;
+  const tokens = Array.from({ length: count }, (_, at) => cursor.peek(at));
+  const commaCount = tokens.filter(({ kind }) => kind === ',').length;
+  const span = { start: cursor.peek().start, end: cursor.peek(count - 1).end };
+  const text = cursor.text.slice(span.start, span.end);
+  if (commaCount === 0 || !/[^,] [^,]/.test(text)) return undefined;
+  cursor.skip(count);
+  cursor.replaceReports(span);
+  // A list of texts is reported when it is converted, with both meanings.
+  if (type === 'strings') return { kind: 'string', span, text };
+  const setting = tokens.find((token, at) => tokens[at - 1]?.kind === ',' && belongsIn(parent, token.text));
+  const advice = setting ? ` If ${setting.text} begins a setting, write '=' after it.` : '';
+  const isGuess = type === 'path' || setting !== undefined;
+  const fix = { title: 'Add quotation marks', span, newText: writeString(text), isGuess };
+  cursor.report(`'${text}' needs quotation marks, because it contains a comma.${advice}`, span, fix);
+  return { kind: 'string', span, text };
+}
+
+/** In a list of texts, words with only a space between them can be one item or several. */
+export function reportSpacedItems(cursor: Cursor, items: readonly Value[]): void {
+  const runs: Value[][] = [];
+  for (const item of items) {
+    const run = runs.at(-1) ?? [];
+    const last = run.at(-1);
+    const isWordAfterName = run[0]?.kind === 'name' && (item.kind === 'name' || item.kind === 'number');
+    if (last && isWordAfterName && cursor.text.slice(last.span.end, item.span.start) === ' ') run.push(item);
+    else runs.push([item]);
+  }
+  for (const [first, ...others] of runs) {
+    const last = others.at(-1);
+    if (!first || !last) continue;
+    const span = coveringSpan(first.span, last.span);
+    const text = cursor.text.slice(span.start, span.end);
+    cursor.withdrawReports(span);
+    const fix = { title: 'Add quotation marks', span, newText: writeString(text), isGuess: true };
+    cursor.report(`'${text}' can be one item or several. Add quotation marks, or commas between the items.`, span, fix);
+  }
 }
 
 /** The value of an unknown attribute can also be a quantity, an expression or several names, which are read elsewhere. */

@@ -42,6 +42,10 @@ describe('text with two meanings', () => {
     ['group G { owner = "A.example.com / B.example.com" }', 'No node is named', '= A }', '= B }'],
     [vm('configuration_path = E:\\V owner B'), 'another attribute', '"E:\\V"  owner = B', '"E:\\V owner B"'],
     [vm('configuration_path = E:\\V priority high'), 'another attribute', 'priority = high', '"E:\\V priority high"'],
+    [vm('virtual_switches = Prod LAN, DMZ'), 'one item or 2', '["Prod LAN", "DMZ"]', '["Prod LAN, DMZ"]'],
+    [vm('virtual_switches = [Prod LAN, "DMZ"]'), 'one item or several', '["Prod LAN", "DMZ"]', '"Prod LAN"'],
+    [vm('description = lab system, state off'), 'begins a setting', '"lab system, state off"', '"lab'],
+    [vm('iso = E:\\Windows 2019, German.iso'), 'contains a comma', '"E:\\Windows 2019, German.iso"', '"E:'],
     ['site DR Site South', 'another block', 'site DR\nsite South', 'site "DR Site South"'],
   ])('%j is told %j, and offered %j and %j', (typed, cause, ...meanings) => {
     const text = `cluster C\n${around}${typed}`;
@@ -67,12 +71,19 @@ describe('text with two meanings', () => {
     expect(fixText(text).text).toContain(typed);
   });
 
-  it.each(['scenario S { at 3.600 s fail node A }', 'node N 1.024 GB', 'node N NodeWeight 0 { }'])(
-    '%j stays',
-    (typed) => {
-      expect(fixText(around + typed).text).toBe(around + typed);
-    },
-  );
+  it.each([
+    'scenario S { at 3.600 s fail node A }',
+    'node N 1.024 GB',
+    'node N NodeWeight 0 { }',
+    'group G { preferred_owners = [-A] }',
+  ])('%j stays', (typed) => {
+    expect(fixText(around + typed).text).toBe(around + typed);
+  });
+
+  it('does not make two disks of a path with a comma', () => {
+    const text = 'group G {\n  virtual_machine V {\n    vhd \\\\NAS\\VMs\\Sales, old\\a.vhdx\n  }\n}';
+    expect(fixText(text).text.match(/vhd /g)).toHaveLength(1);
+  });
 
   it.each(['tbd', 'TODO', 'unknown'])('the witness %j has no vote', (word) => {
     const { findings } = findingsOf(`${quorum(`witness = "${word}"`)}\n${around}`);
@@ -89,6 +100,8 @@ describe('text with two meanings', () => {
 describe('text with one meaning', () => {
   it.each([
     [vm('memory = 1,5 GB'), vm('memory = 1.5GB')],
+    [vm('description = old box, to be replaced'), vm('description = "old box, to be replaced"')],
+    [vm('description = old box, memory = 4GB'), vm('description = "old box" memory = 4GB')],
     [vm('memroy = 49.152 MB'), vm('memory = 49.152 MB')],
     [node('boot_time = 5 M'), node('boot_time = 5M')],
     ['network L { speed = 10 G }', 'network L { speed = 10Gbps }'],
