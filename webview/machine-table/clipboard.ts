@@ -132,6 +132,7 @@ function linesToPaste(lines: TextRows, selectedRows: number): TextRows {
 }
 
 function pasteAtSelection(state: TableState, pasted: TextRows, columns: readonly ColumnHead[]): void {
+  state.notice = undefined;
   const { rows } = state;
   const selected = rows.selectedIds();
   const lines = linesToPaste(pasted, selected.length);
@@ -163,7 +164,6 @@ export function pasteCells(state: TableState, clipboard: string): void {
   const sheet = readTitledSheet(clipboard, { heads: allColumns, selected: columns[0], values });
   if (!sheet) return pasteAtSelection(state, readClipboard(clipboard), columns);
   if (isPlainColumn(sheet)) {
-    state.notice = undefined;
     pasteAtSelection(state, sheet.lines, columns);
     state.notice = paragraph(state.notice ?? '', describeSkipped(new Set(skippedTitle(sheet))));
     return;
