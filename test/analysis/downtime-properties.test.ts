@@ -3,9 +3,11 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { waitPeriods } from '../../src/analysis/downtime/periods';
 import { partsOfRun } from '../../src/analysis/downtime/run';
+import { settingsOfPeriod } from '../../src/analysis/downtime/settings';
 import { runSubject } from '../../src/analysis/result/subject';
 import { downtimeRows } from '../../src/presentation/downtime/rows';
 import { memberOfSubject } from '../../src/run/applications';
+import { historyOf } from '../../src/run/history';
 import { sumBy } from '../../src/util/arrays';
 import { clusterOf } from '../support/design';
 import { propertyRuns } from '../support/property-runs';
@@ -40,6 +42,29 @@ it('the periods of every ended outage follow each other, and none only refers to
       expect([...starts, outage.to_ms]).toEqual([outage.from_ms, ...ends]);
       expect(periods.filter(({ wait }) => wait?.why === 'machine' || wait?.why === 'members')).toEqual([]);
       expect(periods.map((period) => period.member.kind)).not.toContain('application');
+    }
+  });
+  fc.assert(property, { numRuns: propertyRuns(200) });
+});
+
+it('a start is charged to a resource that starts during it, and for at least as long as any other of its role', () => {
+  const property = fc.property(cases, ({ text, actions }) => {
+    const [cluster, run] = runOf(text, actions);
+    const periods = partsOfRun(cluster, run).flatMap((part) => (part.why === 'starting' ? part.periods : []));
+    for (const period of periods) {
+      const { from_ms, to_ms } = period;
+      const [charged] = settingsOfPeriod({ ...period, cluster, run, events: [] });
+      const resource = charged?.attribute === 'online_time' && cluster.resources.get(charged.name.toLowerCase());
+      if (!resource || charged.kind !== 'resource') continue;
+      const startingTime = ({ name }: { readonly name: string }): number =>
+        sumBy(run.events, ({ id, time_ms }) => {
+          const isStarting = historyOf(run).at(id).get('resource', name, 'state') === 'online_pending';
+          const overlap_ms = Math.min(to_ms, run.events[id]?.time_ms ?? Infinity) - Math.max(from_ms, time_ms);
+          return isStarting ? Math.max(0, overlap_ms) : 0;
+        });
+      const ofRole = cluster.resources.all.filter(({ group }) => group === resource.group);
+      expect(startingTime(resource)).toBeGreaterThan(0);
+      expect(startingTime(resource)).toBe(Math.max(...ofRole.map(startingTime)));
     }
   });
   fc.assert(property, { numRuns: propertyRuns(200) });

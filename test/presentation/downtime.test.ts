@@ -61,6 +61,19 @@ describe('where the time goes', () => {
       [detection, '3 s | SQL starts | online_time of Engine (guessed)'],
     ],
     [
+      'a start that goes on when another role fails',
+      `group SQL { owner = N1  resource Name { type = "Generic Service"  online_time = 2s }
+        resource Engine { type = "SQL Server"  depends_on = Name  online_time = 45s } }
+      group Files { owner = N4  resource Share { type = "Generic Service"  online_time = 7s } }
+      application Shop { needs = Engine and Share }`,
+      `${failure}; at 1m fail node N4`,
+      [
+        '40 s | Detection | same_subnet_threshold (default)',
+        '40 s | SQL starts | online_time of Engine',
+        '7 s | Files starts | online_time of Share',
+      ],
+    ],
+    [
       'a guess beside a longer start',
       sql('resource Agent { type = "Generic Service"  online_time = 9s }'),
       failure,

@@ -14,7 +14,15 @@ import type { Setting, SettingAttribute } from '../../run/causes';
 import type { EventCode } from '../../run/event-codes';
 import { historyOf } from '../../run/history';
 import { locationOfSubject } from '../../run/subjects';
-import { actionBehind, eventOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import {
+  actionBehind,
+  eventOf,
+  subjectOf,
+  type ResourceState,
+  type Run,
+  type Subject,
+  type TraceEvent,
+} from '../../run/trace';
 import { isTemporary, type TemporaryReason } from '../../run/waits';
 import { ruleOfEvent, timings, type RuleId } from '../../simulation/rules';
 import { distinct, present } from '../../util/arrays';
@@ -57,13 +65,30 @@ function resourcesOf({ cluster, member }: Pick<Delay, 'cluster' | 'member'>): re
   return rolesOf(cluster, member).flatMap(({ resources }) => resources);
 }
 
-/** Returns the resources of the member's roles that reach a state after the period has begun. */
-function resourcesReaching(period: PeriodInRun, state: string): readonly Resource[] {
-  const changes = period.events.filter(
-    ({ to, time_ms, subject }) => to === state && time_ms > period.from_ms && subject.kind !== 'group',
-  );
-  const names = new Set(changes.map(({ subject }) => subject.name));
-  return resourcesOf(period).filter(({ name }) => names.has(name));
+/** Returns for how much of a period a subject is in a state, in ms. It can enter that before, and leave it afterwards. */
+function timeInState({ run, from_ms, to_ms }: PeriodInRun, subject: Subject, state: string): number {
+  const history = historyOf(run);
+  const steps = history.changesOf(subject, 'state');
+  const timeOf = (step: number | undefined): number => eventOf(run.events, step ?? 0)?.time_ms ?? Infinity;
+  let total_ms = 0;
+  for (const [index, step] of steps.entries()) {
+    const overlap_ms = Math.min(to_ms, timeOf(steps[index + 1])) - Math.max(from_ms, timeOf(step));
+    if (overlap_ms > 0 && history.at(step).get(subject.kind, subject.name, 'state') === state) total_ms += overlap_ms;
+  }
+  return total_ms;
+}
+
+/** Returns the resources of the member's roles that start or stop during a period, the one that takes most of it first. */
+function pendingResources(
+  period: PeriodInRun,
+  state: ResourceState,
+): readonly { readonly resource: Resource; readonly ms: number }[] {
+  return resourcesOf(period)
+    .map((resource) => ({ resource, ms: timeInState(period, subjectOf('resource', resource.name), state) }))
+    .filter(({ ms }) => ms > 0)
+    .sort(
+      (left, right) => right.ms - left.ms || Number(isSqlServer(right.resource)) - Number(isSqlServer(left.resource)),
+    );
 }
 
 function guestClusterOf({ cluster, member }: PeriodInRun): GuestCluster | undefined {
@@ -169,21 +194,19 @@ function settingOfResource({ name }: Pick<Resource, 'name'>, attribute: SettingA
   return { kind: 'resource', name, attribute };
 }
 
-/** Names the slowest start. The default for SQL Server is far too short, so it is named even if it is not the slowest. */
+/** Names the start that takes most of the period. The default for SQL Server is far too short, so it is always named. */
 function startSettings(period: PeriodInRun): readonly Setting[] {
   const { cluster, member } = period;
   if (member.kind === 'workload') return [settingOf(member, 'online_time')];
   if (member.kind === 'virtual_machine' && usesSavedState(period))
     return [priorityOfMove(period) ?? settingOf(member, 'memory')];
-  const started = resourcesReaching(period, 'online');
-  const databases = started.filter(isSqlServer);
-  const [slowest] = [...databases, ...started].sort(
-    (left, right) => right.values.online_time - left.values.online_time,
-  );
-  if (member.kind === 'virtual_machine' && member.values.boot_time >= (slowest?.values.online_time ?? 0))
+  const starts = pendingResources(period, 'online_pending');
+  const [slowest] = starts;
+  if (member.kind === 'virtual_machine' && timeInState(period, member, 'starting') >= (slowest?.ms ?? 0))
     return [settingOf(member, 'boot_time')];
+  const databases = starts.map(({ resource }) => resource).filter(isSqlServer);
   const guessed = databases.find((database) => !isSettingStated(cluster, settingOfResource(database, 'online_time')));
-  return distinct([...present(slowest), ...present(guessed)]).map((resource) =>
+  return distinct([...present(slowest?.resource), ...present(guessed)]).map((resource) =>
     settingOfResource(resource, 'online_time'),
   );
 }
@@ -206,16 +229,14 @@ function longestStart(delay: Delay): readonly Setting[] {
 
 function stopSettings(period: PeriodInRun): readonly Setting[] {
   const { member } = period;
-  const stopped = resourcesReaching(period, 'offline');
+  const stopped = pendingResources(period, 'offline_pending').map(({ resource }) => resource);
   if (member.kind === 'virtual_machine' && stopped.includes(member)) {
     // A quick migration saves whatever the offline_action is, and offline_time is the time of that action.
     const hasSaveTime = member.values.offline_time !== undefined && effectiveOfflineAction(member) === 'save';
     const isCalculated = !hasSaveTime && usesSavedState(period);
     return [priorityOfMove(period) ?? settingOf(member, isCalculated ? 'memory' : 'offline_time')];
   }
-  const [slowest] = stopped.toSorted(
-    (left, right) => (right.values.offline_time ?? 0) - (left.values.offline_time ?? 0),
-  );
+  const [slowest] = stopped;
   return present(slowest).map((resource) => settingOfResource(resource, 'offline_time'));
 }
 
