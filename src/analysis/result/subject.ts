@@ -16,6 +16,13 @@ export function runSubject(cluster: Cluster, run: Run): Affected | undefined {
   return applications[0] ?? affected[0];
 }
 
+/** Returns the application or service that is down longest. In a tie, that is the subject of the run. */
+export function longestAffected(cluster: Cluster, run: Run): Affected | undefined {
+  const subject = runSubject(cluster, run);
+  const [service] = runResult(cluster, run).affected;
+  return service && service.outage_ms > (subject?.outage_ms ?? 0) ? service : subject;
+}
+
 function longestOf(outages: readonly Outage[]): Outage | undefined {
   const longest_ms = Math.max(...outages.map((outage) => totalDuration([outage])));
   return outages.findLast((outage) => totalDuration([outage]) === longest_ms);

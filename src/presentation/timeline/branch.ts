@@ -1,6 +1,7 @@
 /** Compares a run with its branch. */
 
-import { runResult } from '../../analysis/result/result';
+import { runResult, type Affected } from '../../analysis/result/result';
+import { longestAffected } from '../../analysis/result/subject';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { ComparedMetric, ComparedOutage, RunDifference } from '../../protocol/branch';
@@ -61,20 +62,26 @@ function expectationsIn({ verdicts }: Run): string {
     : `${verdicts.filter(({ passed }) => passed).length} of ${verdicts.length} passed`;
 }
 
+/** The order is that of the names, so that the same services give the same text in both runs. */
+function formatByName(affected: readonly Affected[]): string {
+  if (affected.length === 0) return 'none';
+  return formatAffected(affected.toSorted((left, right) => (left.subject.name < right.subject.name ? -1 : 1)));
+}
+
 /** Returns the key figures of a complete run, by their labels. */
 function figuresOf({ design: { cluster }, run }: ComparedRun, other: Run): Readonly<Record<string, string>> {
   const { affected, down } = runResult(cluster, run);
-  const [longest] = affected;
+  const longest = longestAffected(cluster, run);
   const shared = new Set(actionRows(other).map(({ id }) => id));
   const actions = actionRows(run).filter(({ id }) => !shared.has(id));
   return {
     'Only here': formatSome(actions.map(({ text, time }) => `${text} at ${time}`)) || 'none',
     Result: describeResult(cluster, run).headline,
-    'With an outage': affected.length > 0 ? formatAffected(affected) : 'none',
+    'With an outage': formatByName(affected),
     'Longest outage': longest
       ? `${formatOutageTotal(longest.outage_ms, longest.isPartial)}, ${longest.subject.name}`
       : 'none',
-    'Stays down': down.length > 0 ? formatAffected(down) : 'none',
+    'Stays down': formatByName(down),
     Expectations: expectationsIn(run),
   };
 }
