@@ -122,6 +122,8 @@ export interface SimulatedDesign {
   /** Version of its document. */
   readonly version: number;
   readonly cluster: Cluster;
+  /** The design as it is written, if `cluster` has the values that a saved run has kept instead. */
+  readonly written?: SimulatedDesign | undefined;
   /** Its files and findings. Needed to simulate suggested changes. */
   readonly documents: readonly Document[];
   readonly findings: readonly Finding[];
@@ -167,8 +169,8 @@ export interface SessionHost {
   open(program: string): SimulatedDesign | undefined;
   /** Makes this session the branch of another, and returns its run and position; undefined if there is no such session. */
   branchFrom(session: string): Playback | undefined;
-  /** Returns the run of a saved trace, to be shown with a design; undefined if the trace was not opened. */
-  savedRun?(trace: string, design: SimulatedDesign): Run | undefined;
+  /** Returns the run of a saved trace, and the design to show it with; undefined if the trace was not opened. */
+  savedRun?(trace: string, design: SimulatedDesign): Pick<Recording, 'design' | 'run'> | undefined;
   /** Runs a function later, after other pending requests. */
   defer(work: () => void): void;
   /** Called when the session has moved to another step, or has ended (undefined). */

@@ -163,7 +163,8 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
   };
   /** Simulates other actions in the design of the run. That of a saved run was never checked. */
   const simulateWith = <T>(input: RunInput, done: RunCallback<T>, use: (next: Run) => T): void => {
-    const { design, run } = requireLoaded().playback.recording;
+    const { design: shown, run } = requireLoaded().playback.recording;
+    const design = shown.written ?? shown;
     refuseInvalid(design.blockingErrors);
     refuseProblems(design.cluster, input);
     make(simulateChange(design.cluster, run, input), done, use);
@@ -177,7 +178,10 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       if (sharedSteps(run, next) < kept) throw new DebugUserError(savedRunDiffers);
       console.write({ text: savedRunEnds, category: 'important' });
     }
-    load({ recording: recordingOf(design, next), settings: { ...settings, trace: undefined } }, position);
+    load(
+      { recording: recordingOf(design.written ?? design, next), settings: { ...settings, trace: undefined } },
+      position,
+    );
     const { playback } = requireLoaded();
     console.forgetAfter(kept);
     console.writeFrom(playback, kept, []);

@@ -96,7 +96,7 @@ function currentDesign(host: SessionHost, { program }: LaunchSettings): Simulate
 function ofTrace(host: SessionHost, design: SimulatedDesign, trace: string): Recording {
   const saved = host.savedRun?.(trace, design);
   if (!saved) throw new DebugUserError('The saved trace is not open. Open its file first.');
-  return recordingOf(design, saved);
+  return recordingOf(saved.design, saved.run);
 }
 
 /** Returns the run and position of another session, to continue from there independently. */

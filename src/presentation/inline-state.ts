@@ -3,7 +3,7 @@
 import { joinDetails } from '../diagram/labels';
 import { stateLook, type GlyphName } from '../diagram/paint/states';
 import type { LineState, StateTone } from '../protocol/simulation';
-import type { ClusterState } from '../run/state';
+import { notRecorded, type ClusterState } from '../run/state';
 import type { Status } from '../run/status/states';
 import type { Subject } from '../run/trace';
 
@@ -33,6 +33,7 @@ export function describeInlineState(
 ): Pick<LineState, 'text' | 'tone'> {
   const { kind, name } = subject;
   const { word, glyph } = stateLook(status.state);
+  if (status.state === notRecorded) return { text: word, tone: tones[glyph] };
   const place = state.get(kind, name, kind === 'resource' ? 'on' : 'owner');
   const votes = status.state === 'forced' ? undefined : describeVotes(state, subject);
   return {

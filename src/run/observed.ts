@@ -16,7 +16,7 @@ import {
 import { findGroup, guestOf, membersOf } from '../model/guest-clusters';
 import { shouldRun } from '../model/owners';
 import { servingIn } from './applications';
-import type { ClusterState } from './state';
+import { isRecorded, notRecorded, type ClusterState } from './state';
 import { hasItsDisks, holderOfReplica, roleState } from './subjects';
 import type { StateProperty, StateValue, Subject, SubjectKind } from './trace';
 
@@ -30,13 +30,14 @@ const running: ReadonlySet<string> = new Set(['online', 'starting', 'cut_off', '
 
 /** Returns `down` or `cut_off` if the owner of a group cannot serve it; undefined if it can. */
 function ownerProblem(cluster: Cluster, state: ClusterState, group: Group): string | undefined {
+  if (!isRecorded(state, group)) return undefined;
   const owner = read(state, 'group', group.name, 'owner');
   if (owner === undefined) return 'down';
   const member = guestOf(cluster, group) && cluster.virtualMachines.get(owner.toLowerCase());
   if (!member) return read(state, 'node', owner, 'state') === 'down' ? 'down' : undefined;
   const own = machineState(cluster, state, member);
   if (own === 'cut_off') return own;
-  return own === 'online' || own === 'unmonitored' ? undefined : 'down';
+  return own === 'online' || own === 'unmonitored' || own === notRecorded ? undefined : 'down';
 }
 
 function guestSystemState(state: ClusterState, name: string): string {
@@ -46,12 +47,14 @@ function guestSystemState(state: ClusterState, name: string): string {
 }
 
 function machineState(cluster: Cluster, state: ClusterState, machine: VirtualMachine): string {
+  if (!isRecorded(state, machine)) return notRecorded;
   const { name, values } = machine;
   const group = cluster.groups.get(machine.group);
   const isWanted = values.state === 'running' && (!group || shouldRun(group));
   const guest = guestSystemState(state, name);
-  if (!group) return guest === 'down' && !isWanted ? 'offline' : guest;
+  if (!group || !isRecorded(state, group)) return guest === 'down' && !isWanted ? 'offline' : guest;
   const own = read(state, 'resource', name, 'state') ?? 'offline';
+  if (own !== 'online' && !isRecorded(state, { kind: 'resource', name })) return guest;
   if (own === 'offline' && !isWanted) return own;
   const status = read(state, 'group', group.name, 'status');
   if (status !== undefined) return status;
@@ -77,7 +80,9 @@ function groupState(cluster: Cluster, state: ClusterState, group: Group): string
   const problem = read(state, 'group', group.name, 'status') ?? ownerProblem(cluster, state, group);
   if (problem !== undefined) return problem;
   const machines = group.resources.filter(isVirtualMachine).filter(({ values }) => values.state === 'running');
-  const states = machines.map((machine) => machineState(cluster, state, machine));
+  const states = machines
+    .map((machine) => machineState(cluster, state, machine))
+    .filter((seen) => seen !== notRecorded);
   const [first] = states;
   if (first !== undefined && first !== 'online' && states.every((one) => one === first)) return first;
   if (own !== 'online' || states.every((one) => one === 'online')) return own;
@@ -101,7 +106,7 @@ function workloadState(cluster: Cluster, state: ClusterState, name: string): str
   const own = read(state, 'workload', name, 'state');
   const machine = cluster.virtualMachines.get(cluster.workloads.get(name.toLowerCase())?.machine);
   const host = machine && machineState(cluster, state, machine);
-  if (host !== undefined && host !== 'online' && own !== 'failed') return host;
+  if (host !== undefined && host !== 'online' && host !== notRecorded && own !== 'failed') return host;
   if (own === 'serving') return 'online';
   return own === 'stopped' ? 'down' : own;
 }
@@ -124,7 +129,7 @@ function guestClusterState(cluster: Cluster, state: ClusterState, guest: GuestCl
   const { name, groups } = guest;
   const recorded = read(state, 'guest_cluster', name, 'state') ?? 'stopped';
   if (recorded === 'stopped') return 'down';
-  const wanted = groups.filter((group) => shouldRun(group) && group.resources.length > 0);
+  const wanted = groups.filter((group) => shouldRun(group) && group.resources.length > 0 && isRecorded(state, group));
   const serving = wanted.filter((group) => groupState(cluster, state, group) === 'online');
   if (recorded === 'serving' && serving.length === wanted.length) return 'online';
   if (serving.length > 0) return 'partial_online';
@@ -135,7 +140,9 @@ function guestClusterState(cluster: Cluster, state: ClusterState, guest: GuestCl
 }
 
 /** Returns the observed state of an element; undefined if the run has no state for it. */
-export function observedState(cluster: Cluster, state: ClusterState, { kind, name }: Subject): string | undefined {
+export function observedState(cluster: Cluster, state: ClusterState, subject: Subject): string | undefined {
+  if (!isRecorded(state, subject)) return notRecorded;
+  const { kind, name } = subject;
   const recorded = read(state, kind, name, 'state');
   switch (kind) {
     case 'group': {

@@ -24,6 +24,16 @@ export interface MutableClusterState extends ClusterState {
   set(subject: Subject, property: StateProperty, value: StateValue): void;
 }
 
+/**
+ * The `status` of an element of which a saved run knows nothing. Its other properties are those with which the current
+ * design starts, so they only say where to draw it.
+ */
+export const notRecorded = 'not_recorded';
+
+export function isRecorded(state: ClusterState | undefined, { kind, name }: Subject): boolean {
+  return state?.get(kind, name, 'status') !== notRecorded;
+}
+
 /** The position of each property. */
 export const propertyIndex = {
   state: 0,

@@ -281,6 +281,8 @@ export interface Run {
   readonly waiting: readonly string[];
   /** Whether the run was cut off because it had too many events. */
   readonly bounded: boolean;
+  /** Set for a saved run that knows whether more would have happened after `until_ms`. */
+  readonly continues?: boolean | undefined;
   /** Set if the run was ended because all from this time on would repeat indefinitely. */
   readonly repeatsFrom_ms?: number | undefined;
 }

@@ -126,7 +126,7 @@ export function sessionOver(
   const session = new SimulationSession({
     open: (program) => (isSameFile(program, uri) ? designOf(textNow(), (version += 1), blockingErrors) : undefined),
     branchFrom: (other) => others[other]?.(),
-    savedRun: () => saved,
+    savedRun: (_, design) => saved && { design, run: saved },
     defer: (work) => {
       if (postponed) postponed.push(work);
       else work();

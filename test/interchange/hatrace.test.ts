@@ -107,7 +107,7 @@ describe('a saved trace', () => {
     expect(isStale(trace, readDesign(documents).cluster)).toBe(true);
   });
 
-  it('is shown with a changed design: saved values for what the run changed, current values for the rest', () => {
+  it('is shown with a changed design: it starts as it was saved', () => {
     const { cluster, run, trace } = saved(twoNodes);
     const others = clusterOf(
       `${twoNodes.replace('scenario "HostA loses power"', 'scenario "Another"').replaceAll('owner            = HostA', 'owner            = HostB')}
@@ -116,7 +116,7 @@ node "HostC" { memory = 8GB }
     );
     const replayed = replayedRun(reread(trace), others, true);
     expect(replayed.initial.get('group', 'VM1', 'owner')).toBe('HostA');
-    expect(replayed.initial.get('node', 'HostC', 'state')).toBe('up');
+    expect(replayed.initial.get('node', 'HostC', 'status')).toBe('not_recorded');
     expect(replayed.input.actions.map(({ text, place }) => [text, place])).toEqual(
       run.input.actions.map(({ text }) => [text, undefined]),
     );

@@ -13,6 +13,7 @@ import { totalDuration } from '../../run/outages';
 import { lostResourcesOfPartialRole, outagesBesideMachines, type ServiceOutage } from '../../run/partial-roles';
 import { candidatesOf } from '../../run/placements';
 import { endState, type ClusterState } from '../../run/state';
+import { declaredSubject } from '../../run/subjects';
 import {
   actionBehind,
   eventOf,
@@ -28,7 +29,7 @@ import { distinct, groupBy } from '../../util/arrays';
 import { lazy, memoize } from '../../util/memoize';
 import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
 import { worstFirst, type Outcome, type UntestedFaults } from '../failures/outcome';
-import type { Service } from '../failures/services';
+import { findService, type Service } from '../failures/services';
 import { FailureSimulator, nodesLostIn, type FailureOutcome } from '../failures/simulator';
 import { untestedAmong } from '../failures/untested';
 import { awaitedMembers } from './applications';
@@ -49,7 +50,7 @@ import { exceededRtos } from './rto';
 /** A service or application with outages, or a workload that was down for longer than its virtual machine. */
 export interface Affected {
   readonly subject: Subject;
-  /** Undefined for a workload or an application. */
+  /** Undefined for a workload or an application, and for what the design of a saved run no longer has. */
   readonly service: Service | undefined;
   readonly outages: readonly Outage[];
   /** Their total length; Infinity if it stays down. */
@@ -219,12 +220,32 @@ function storageLostIn(cluster: Cluster, run: Run): readonly Fault[] {
 }
 
 /** Checks whether more would have happened after the end of a run. */
-function endsEarly(cluster: Cluster, { input, events, bounded }: Run): boolean {
-  return bounded || continuesAfterEnd(cluster, input, events.length);
+function endsEarly(cluster: Cluster, { input, events, bounded, continues }: Run): boolean {
+  return bounded || (continues ?? continuesAfterEnd(cluster, input, events.length));
 }
 
 /** Returns the simulator that all results of a cluster share. */
 export const simulatorOf = memoize((cluster: Cluster): FailureSimulator => new FailureSimulator(cluster));
+
+/** Returns what has outages in a saved run, but has been removed from the design or renamed since. */
+function affectedAndRemoved(cluster: Cluster, run: Run): readonly Affected[] {
+  if (run.final) return [];
+  const isRemoved = ({ subject, waits }: Outage): boolean => {
+    const { kind, name } = subject;
+    if (kind === 'application') return !declaredSubject(cluster, kind, name);
+    if (kind === 'workload') return !declaredSubject(cluster, kind, name) && waits[0]?.why !== 'machine';
+    return !findService(cluster, subject);
+  };
+  const bySubject = groupBy(run.outages.filter(isRemoved), ({ subject }) => subjectKey(subject));
+  return Array.from(bySubject.values(), (outages) => ({
+    subject: outages[0].subject,
+    service: undefined,
+    outages,
+    outage_ms: totalDuration(outages),
+    isUnprotected: false,
+    mayLoseData: false,
+  }));
+}
 
 function affectedApplications(cluster: Cluster, run: Run, outcome: Outcome): readonly Affected[] {
   const losing = new Set(outcome.applications.filter(({ mayLoseData }) => mayLoseData).map(({ name }) => name));
@@ -236,6 +257,7 @@ function affectedApplications(cluster: Cluster, run: Run, outcome: Outcome): rea
       if (outages[0]?.to_ms === null && applicationsOffByDesign(cluster).has(application.name)) return [];
       return subject ? [{ subject, service: undefined, outages, outage_ms, isUnprotected: false, mayLoseData }] : [];
     })
+    .concat(affectedAndRemoved(cluster, run).filter(({ subject }) => subject.kind === 'application'))
     .sort((left, right) => (left.outage_ms === right.outage_ms ? 0 : right.outage_ms - left.outage_ms));
 }
 
@@ -299,6 +321,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     ...outcome.unprotected.map((service) => ofService(service, Infinity, true)),
     ...interrupted,
     ...workloads,
+    ...affectedAndRemoved(cluster, run).filter(({ subject }) => subject.kind !== 'application'),
   ].sort((one, other) =>
     one.outage_ms === other.outage_ms ? downSince(one) - downSince(other) : other.outage_ms - one.outage_ms,
   );

@@ -63,13 +63,21 @@ export function withRolesOf({ groups, resources, virtualMachines }: Cluster, var
   return { ...variant, groups, resources, virtualMachines };
 }
 
-/** Returns a cluster with changed values in the volumes of its pools. */
-export function withPoolVolumeValues(cluster: Cluster, valuesOf: (disk: Disk) => Disk['values']): Cluster {
+/** Returns a cluster with changed values in its disks. */
+export function withDiskValues(cluster: Cluster, valuesOf: (disk: Disk) => Disk['values']): Cluster {
   const disks = cluster.disks.all.map((disk) => {
-    const storage = cluster.storages.get(disk.values.storage?.key);
-    return storage && isPool(storage) ? { ...disk, values: valuesOf(disk) } : disk;
+    const values = valuesOf(disk);
+    return values === disk.values ? disk : { ...disk, values };
   });
   return { ...cluster, disks: collectionOf(disks) };
+}
+
+/** Returns a cluster with changed values in the volumes of its pools. */
+export function withPoolVolumeValues(cluster: Cluster, valuesOf: (disk: Disk) => Disk['values']): Cluster {
+  return withDiskValues(cluster, (disk) => {
+    const storage = cluster.storages.get(disk.values.storage?.key);
+    return storage && isPool(storage) ? valuesOf(disk) : disk.values;
+  });
 }
 
 /** A share on a computer that no design declares, and that therefore fails with nothing else. */

@@ -7,7 +7,7 @@ import { findGroup } from '../../model/guest-clusters';
 import { labelOfKind } from '../../model/kinds';
 import { bytesPerMb, formatMemory, machineMb, nodeMb } from '../../model/memory';
 import { observedState } from '../../run/observed';
-import type { ClusterState } from '../../run/state';
+import { isRecorded, notRecorded, type ClusterState } from '../../run/state';
 import { freeMemory } from '../../run/subjects';
 import type { StateProperty, StateValue, Subject, SubjectKind } from '../../run/trace';
 import { memoize } from '../../util/memoize';
@@ -230,9 +230,11 @@ export function expressionPropertyOf(
   property: string,
 ): ExpressionValue | undefined {
   const { kind, name, cluster } = subject;
+  if (property === 'name') return textValue(name);
+  if (cluster === undefined && !isRecorded(observed.state, subject) && expressionProperties(kind).includes(property))
+    return property === 'state' ? textValue(notRecorded) : { kind: 'none' };
   const own = derived[kind];
   if (own && Object.hasOwn(own, property)) return own[property]?.(observed, subject) ?? { kind: 'none' };
-  if (property === 'name') return textValue(name);
   if (!isStateProperty(kind, property)) return undefined;
   const value = observed.state.get(kind, name, property, cluster);
   return property === 'owner' || property === 'on' ? valueOf(observed, value) : plain(value);

@@ -34,6 +34,7 @@ const states: Readonly<Record<ShownState, readonly [glyph: GlyphName, word: stri
   running: ['online', 'running'],
   serving: ['online', 'serving'],
   not_tested: ['untested', 'not tested'],
+  not_recorded: ['untested', 'not recorded'],
   cut_off: ['isolated', 'cut off from clients'],
   primary: ['online', 'primary'],
   secondary: ['online', 'secondary'],

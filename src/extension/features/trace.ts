@@ -122,7 +122,7 @@ async function reportDamaged({ message, at }: DamagedTrace, uri: vscode.Uri): Pr
 async function reportStale(located: LocatedTrace): Promise<void> {
   const { uri, program } = located;
   const choice = await vscode.window.showWarningMessage(
-    `${fileNameOfUri(program)} has changed since ${fileNameOfUri(uri)} was saved. The saved run is shown. Elements that did not change in it are shown as in the current design.`,
+    `${fileNameOfUri(program)} has changed since ${fileNameOfUri(uri)} was saved. The saved run is shown. Elements that it does not know are marked as not recorded.`,
     again,
   );
   if (choice === again) await startTrace(located, 'again');

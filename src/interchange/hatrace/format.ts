@@ -1,10 +1,11 @@
 /** The format of a saved trace (`.hatrace`), and the digest by which it recognizes its design. */
 
-import type { Choice, Outage, TraceEvent } from '../../run/trace';
+import type { ClusterNode, VirtualMachine } from '../../model/elements';
+import type { Choice, Outage, StateProperty, StateValue, SubjectKind, TraceEvent } from '../../run/trace';
 
 /**
- * A saved run, which can be stepped through again. It has the events and their changes, but not the design: only its
- * name and a digest of each file, to notice a changed text (docs/decisions.md, Saved simulations).
+ * A saved run, which can be stepped through again. It has its start, the events and their changes, but not the design:
+ * only its name and a digest of each file, to notice a changed text (docs/decisions.md, Saved simulations).
  */
 export interface SavedTrace {
   readonly format: typeof traceFormat;
@@ -20,6 +21,8 @@ export interface SavedTrace {
   /** The simulated time at which the run was set to end, in ms; null if it ran until nothing more happened. */
   readonly until_ms: number | null;
   readonly actions: readonly SavedAction[];
+  /** After 1.3.0. */
+  readonly initial?: readonly SavedStart[];
   readonly events: readonly SavedEvent[];
   readonly outages: readonly SavedOutage[];
   /** From 0.9.0 on. */
@@ -31,6 +34,8 @@ export interface SavedTrace {
   readonly waiting: readonly string[];
   /** Whether the run was cut off at the limit of events. */
   readonly bounded: boolean;
+  /** Whether more would have happened after `until_ms`. After 1.3.0. */
+  readonly continues?: boolean;
 }
 
 export interface SavedDesign {
@@ -54,6 +59,46 @@ export interface SavedAction {
   readonly text: string;
   /** Set if the action took effect after the others of the same time, not together with them. */
   readonly apart?: true;
+}
+
+/** The elements that start in the same way. Elements of several kinds can have one name, as a role and its virtual machine do. */
+export interface SavedStart {
+  readonly names: readonly string[];
+  /** The guest cluster whose nodes or witness they are. */
+  readonly cluster?: string | undefined;
+  readonly state: Partial<Record<SubjectKind, SavedProperties>>;
+  readonly declared?: SavedDeclarations | undefined;
+}
+
+/** The properties that have a value. */
+export type SavedProperties = Partial<Record<StateProperty, StateValue>>;
+
+/** The attributes that displays read beside the state of a run. Memory is in bytes. */
+export interface SavedDeclarations {
+  readonly node?: SavedNode | undefined;
+  readonly disk?: SavedDisk | undefined;
+  readonly group?: SavedGroup | undefined;
+  readonly virtual_machine?: SavedMachine | undefined;
+}
+
+export interface SavedNode {
+  readonly state: ClusterNode['values']['state'];
+  readonly memory?: number | undefined;
+}
+
+export interface SavedDisk {
+  readonly storage?: string | undefined;
+}
+
+export interface SavedGroup {
+  readonly state: 'online' | 'offline';
+  readonly owner?: string | undefined;
+}
+
+export interface SavedMachine {
+  readonly state: VirtualMachine['values']['state'];
+  readonly host?: string | undefined;
+  readonly memory?: number | undefined;
 }
 
 /** Makes some fields optional: files from before 0.5.0 lack them. */

@@ -22,10 +22,16 @@ import {
   traceFormat,
   traceVersion,
   type SavedAction,
+  type SavedDeclarations,
   type SavedDesign,
+  type SavedDisk,
   type SavedEvent,
   type SavedFile,
+  type SavedGroup,
+  type SavedMachine,
+  type SavedNode,
   type SavedOutage,
+  type SavedStart,
   type SavedTrace,
   type SavedVerdict,
 } from './format';
@@ -203,6 +209,7 @@ const rejection = word<Rejection>({
 
 const whole = number(true);
 const time = number(false);
+const amount = number(false);
 
 const signedNumber: Reader<number> = (value, path) => {
   if (typeof value === 'number' && Number.isFinite(value)) return value;
@@ -292,6 +299,26 @@ const outage = object<SavedOutage>({
   waits: optional(list(wait)),
 });
 
+const declarations = object<SavedDeclarations>({
+  node: optional(object<SavedNode>({ state: word({ up: true, down: true, paused: true }), memory: optional(amount) })),
+  disk: optional(object<SavedDisk>({ storage: optional(text) })),
+  group: optional(object<SavedGroup>({ state: word({ online: true, offline: true }), owner: optional(text) })),
+  virtual_machine: optional(
+    object<SavedMachine>({
+      state: word({ running: true, off: true, saved: true }),
+      host: optional(text),
+      memory: optional(amount),
+    }),
+  ),
+});
+
+const start = object<SavedStart>({
+  names: list(text),
+  cluster: optional(text),
+  state: record(record(stateValue)),
+  declared: optional(declarations),
+});
+
 const trace = object<SavedTrace>({
   format: exactly(traceFormat),
   version: exactly(traceVersion),
@@ -306,6 +333,7 @@ const trace = object<SavedTrace>({
   seed: whole,
   until_ms: orNull(time),
   actions: list(object<SavedAction>({ time_ms: time, text, apart: optional(exactly(true)) })),
+  initial: optional(list(start)),
   events,
   outages: list(outage),
   unlisted_outages: optional(list(outage)),
@@ -316,6 +344,7 @@ const trace = object<SavedTrace>({
   end_ms: time,
   waiting: list(text),
   bounded: flag,
+  continues: optional(flag),
 });
 
 const noTrace = 'This file is not a trace of HA Cluster Designer';

@@ -6,12 +6,13 @@ import type { Cluster } from '../../model/cluster';
 import type { RunOutages } from '../../run/applications';
 import { sharedSteps } from '../../run/history';
 import { inOrderOfTime, inputOfScenario, isSameAction, type RunInput, type TimedAction } from '../../run/input';
-import { emptyState, overlay, type ClusterState } from '../../run/state';
+import { emptyState } from '../../run/state';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { startRun } from '../../simulation/start/run';
 import { codeOfEarlierEvent, completeEarlierOutage } from './earlier-releases';
 import type { SavedAction, SavedOutage, SavedTrace } from './format';
+import { clusterAsSaved, initialStateOf } from './start';
 import { savedFiles } from './write';
 
 /** Checks whether the texts of the design differ from those of the trace. */
@@ -22,16 +23,9 @@ export function isStale({ design }: SavedTrace, cluster: Cluster): boolean {
   );
 }
 
-/**
- * Returns the state before the first event: values that the run changed, as they were before the first change; all others as in `start`, the
- * initial state of the current design.
- */
-function initialOf({ events }: SavedTrace, start: ClusterState): ClusterState {
-  const state = overlay(start);
-  for (const { changes } of events.toReversed()) {
-    for (const { subject, property, before } of changes.toReversed()) state.set(subject, property, before);
-  }
-  return state;
+/** Returns the design with which a trace is shown: the current one, with the values that the trace has kept of its own. */
+export function replayedCluster(trace: SavedTrace, current: Cluster): Cluster {
+  return isStale(trace, current) ? clusterAsSaved(trace, current) : current;
 }
 
 /** Returns the input of the scenario with the same name in the current design; undefined if there is none. */
@@ -82,7 +76,7 @@ function fallbackPlace({ scenario }: SavedTrace, cluster: Cluster): Place | unde
   return found && { declaration: found.declaration, span: found.block.header };
 }
 
-/** Returns the run of a trace, to be shown with the current design. One with errors that prevent a run has no initial state. */
+/** Returns the run of a trace, to be shown with its {@link replayedCluster}. `canSimulate`: no error in that prevents a run. */
 export function replayedRun(trace: SavedTrace, cluster: Cluster, canSimulate: boolean): Run {
   const present = currentInput(trace, cluster);
   const instead = fallbackPlace(trace, cluster);
@@ -96,7 +90,11 @@ export function replayedRun(trace: SavedTrace, cluster: Cluster, canSimulate: bo
       until_ms: trace.until_ms ?? undefined,
     },
     events: eventsOf(trace, actions),
-    initial: initialOf(trace, canSimulate ? startRun(cluster).initial : emptyState()),
+    initial: initialStateOf(
+      trace,
+      () => (canSimulate ? startRun(cluster).initial : emptyState()),
+      isStale(trace, cluster),
+    ),
     final: undefined,
     outages: [],
     unlistedOutages: [],
@@ -108,6 +106,7 @@ export function replayedRun(trace: SavedTrace, cluster: Cluster, canSimulate: bo
     end_ms: trace.end_ms,
     waiting: trace.waiting,
     bounded: trace.bounded,
+    continues: trace.continues,
   };
   return { ...run, ...outagesOf(trace, cluster, run, canSimulate) };
 }

@@ -2,8 +2,11 @@
 
 import type { Cluster } from '../../model/cluster';
 import type { Run, TraceEvent } from '../../run/trace';
+import { continuesAfterEnd } from '../../simulation/simulate';
+import { memoize } from '../../util/memoize';
 import { eventToJson } from '../run-json';
 import { digestOf, traceFormat, traceVersion, type SavedEvent, type SavedFile, type SavedTrace } from './format';
+import { savedStarts } from './start';
 
 function nameOf(file: string): string {
   const name = file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
@@ -16,6 +19,10 @@ function nameOf(file: string): string {
 
 /** Returns the name and digest of each file of a design. The text of a file is that of its declarations, joined. */
 export function savedFiles({ bound }: Cluster): readonly SavedFile[] {
+  return filesOf(bound);
+}
+
+const filesOf = memoize((bound: Cluster['bound']): readonly SavedFile[] => {
   const texts = new Map<string, string[]>();
   for (const { declaration } of bound) {
     const { file, text } = declaration;
@@ -24,7 +31,7 @@ export function savedFiles({ bound }: Cluster): readonly SavedFile[] {
     else texts.set(file, [text]);
   }
   return [...texts].map(([file, pieces]) => ({ name: nameOf(file), digest: digestOf(pieces.join('')) }));
-}
+});
 
 function savedEvent(event: TraceEvent): SavedEvent {
   return { ...eventToJson(event), changes: event.changes };
@@ -43,6 +50,7 @@ export function savedTrace(cluster: Cluster, run: Run, madeBy: string): SavedTra
     seed,
     until_ms: until_ms ?? null,
     actions: actions.map(({ time_ms, text, apart }) => ({ time_ms, text, ...(apart && { apart }) })),
+    initial: savedStarts(cluster, run.initial),
     events: run.events.map(savedEvent),
     outages: run.outages,
     unlisted_outages: run.unlistedOutages,
@@ -51,16 +59,18 @@ export function savedTrace(cluster: Cluster, run: Run, madeBy: string): SavedTra
     end_ms: run.end_ms,
     waiting: run.waiting,
     bounded: run.bounded,
+    continues: continuesAfterEnd(cluster, run.input, run.events.length),
   };
 }
 
-/** Writes a trace as JSON with one event on each line, so that two runs can be compared line by line. */
-export function writeTrace({ events, ...rest }: SavedTrace): string {
-  const [opening = '', ...others] = JSON.stringify({ ...rest, events: [] }, undefined, 2).split('\n');
-  const lines = events.map((event) => `    ${JSON.stringify(event)}`);
-  const last = others.length - 2;
-  const body = others.map((line, index) => {
-    return index === last && lines.length > 0 ? `  "events": [\n${lines.join(',\n')}\n  ]` : line;
-  });
-  return `${[opening, ...body].join('\n')}\n`;
+function writeLines(key: string, items: readonly unknown[]): string {
+  const lines = items.map((item) => `    ${JSON.stringify(item)}`);
+  return lines.length > 0 ? `  "${key}": [\n${lines.join(',\n')}\n  ]` : `  "${key}": []`;
+}
+
+/** Writes a trace as JSON with one start or event on each line, so that two runs can be compared line by line. */
+export function writeTrace({ initial, events, ...rest }: SavedTrace): string {
+  const head = JSON.stringify(rest, undefined, 2).slice(0, -'\n}'.length);
+  const starts = initial ? [writeLines('initial', initial)] : [];
+  return `${[head, ...starts, writeLines('events', events)].join(',\n')}\n}\n`;
 }

@@ -10,12 +10,12 @@ import { siteOf } from '../../model/sites';
 import { memoize } from '../../util/memoize';
 import type { RunInput } from '../input';
 import { lastStops, type NodeStop } from '../node-stops';
-import type { ClusterState } from '../state';
+import { notRecorded, type ClusterState } from '../state';
 import { adapterSubject, holderOfReplica, replicaSubject } from '../subjects';
 import { subjectOf, type Run, type Subject } from '../trace';
 import { actionsUntil, isUntestedAt, observedAt, stateFor, timeOfStep, type Moment } from './moment';
 import { PoolStatuses } from './pools';
-import { serviceLevels, type ShownState } from './states';
+import { isWorking, serviceLevels, statusFor, type ShownState } from './states';
 
 /** Returns the storage that the nodes use for a disk: its own, or that of its replica after a failover. */
 export function sourceStorageIn(cluster: Cluster, state: ClusterState | undefined, disk: Disk): Storage | undefined {
@@ -149,7 +149,7 @@ export class InfrastructureStates {
   readonly storageState = memoize((storage: Storage): ShownState => {
     const { cluster, at } = this.#moment;
     const observed = observedAt(this.#moment, storage);
-    if (observed === 'failed') return observed;
+    if (observed === 'failed' || observed === notRecorded) return observed;
     if (!at || cluster.nodes.all.some((node) => this.#canUse(node, storage))) {
       if (isUntestedAt(this.#moment, storage)) return 'not_tested';
       return this.#lacksCopies(storage) ? 'degraded' : observed;
@@ -168,7 +168,7 @@ export class InfrastructureStates {
 
   /** Whether the drives of a node are available to its pool. */
   isInPool(node: ClusterNode, pool: Storage): boolean {
-    return serviceLevels[this.nodeState(node)] === 'available' && !this.isDisconnected(node, pool);
+    return isWorking(statusFor(this.nodeState(node))) && !this.isDisconnected(node, pool);
   }
 
   #canUse(node: ClusterNode, storage: Storage): boolean {
@@ -189,6 +189,7 @@ export class InfrastructureStates {
     const isWitness = cluster.quorum?.values.witness?.key === disk.key;
     const isFailedWitness = isWitness && observedAt(this.#moment, subjectOf('witness', disk.name)) === 'failed';
     const observed = isFailedWitness ? 'failed' : observedAt(this.#moment, disk);
+    if (observed === notRecorded) return observed;
     const storage = sourceStorageIn(cluster, state, disk);
     const ofStorage = storage && this.storageState(storage);
     if (ofStorage === 'unreachable' && observed !== 'down') return ofStorage;

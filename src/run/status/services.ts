@@ -37,6 +37,7 @@ import { countWhile } from '../columns';
 import { countUpTo, historyOf } from '../history';
 import { observedState } from '../observed';
 import { resourcesLostBy } from '../partial-roles';
+import { isRecorded, notRecorded } from '../state';
 import { nodeOfOwner } from '../subjects';
 import { eventOf, subjectOf, type Outage, type Subject } from '../trace';
 import { isTemporary } from '../waits';
@@ -50,6 +51,7 @@ type Service = Exclude<Member, ResourceMember>;
 const online = statusFor('online');
 const offline = statusFor('offline');
 const notTested = statusFor('not_tested');
+const unknown = statusFor(notRecorded);
 const partial = statusFor('partial_online');
 
 export class ServiceStatuses {
@@ -69,6 +71,7 @@ export class ServiceStatuses {
 
   ofWorkload(workload: Workload): Status {
     const status = this.#ofService(workload);
+    if (status === unknown) return status;
     const machine = machineOfWorkload(this.#moment.cluster, workload);
     const host = machine && this.ofMachine(machine);
     return host && isImpaired(host) && status.reason !== 'failed' ? host : status;
@@ -85,6 +88,7 @@ export class ServiceStatuses {
     const role = findGroup(this.#moment.cluster, resource.group);
     if (!role) return offline;
     const state = this.#resourceState(resource, role);
+    if (state === notRecorded) return unknown;
     if (state === 'online') return this.#isUntested(role) ? notTested : online;
     const whole = this.ofRole(role);
     if (state === 'offline') {
@@ -105,11 +109,13 @@ export class ServiceStatuses {
     const status = this.#ofService(service);
     if (!isImpaired(status) || service.kind === 'nlb_cluster') return status;
     const roles = service.groups.filter((role) => shouldRun(role) && role.resources.length > 0);
-    return roles.some((role) => this.ofRole(role).service !== 'unavailable') ? partial : status;
+    const known = roles.map((role) => this.ofRole(role)).filter((own) => own !== unknown);
+    return known.some((own) => own.service !== 'unavailable') ? partial : status;
   }
 
   ofApplication(application: Application): Status {
     if (!this.#moment.at) return servingAt(this.#moment)(application) ? online : statusFor('down');
+    if (!isRecorded(this.#moment.state, application)) return unknown;
     const outage = this.#outageOf(application);
     const isBack = outage && this.#mayHaveEnded(outage) && this.#lacking(application).length === 0;
     if (outage && !isBack) return this.#unavailable('down', outage);
@@ -162,6 +168,7 @@ export class ServiceStatuses {
     const { cluster, state, deviations, at } = this.#moment;
     if (!stateFor(service.name, state, deviations)) return isOffByDesign(cluster, service) ? offline : online;
     const outage = this.#outageOf(service);
+    if (!isRecorded(state, service)) return outage ? this.#unavailable('down', outage) : unknown;
     const observed = outage ? this.#observedInOutage(service, outage) : this.#observedWithoutOutage(service);
     if (at && outage && observed === 'online') return this.#unavailable(unnoticedReason(at.run, outage), outage);
     if (!outage && serviceLevels[observed] === 'available')
@@ -209,10 +216,11 @@ export class ServiceStatuses {
 
   /** A role is as available as its virtual machines, and as the other services in it. */
   #ofMachineRole(role: Group, machines: readonly VirtualMachine[]): Status {
-    const all = machines.map((machine) => this.ofMachine(machine));
+    const all = machines.map((machine) => this.ofMachine(machine)).filter((status) => status !== unknown);
+    if (all.length === 0) return unknown;
     for (const resource of shouldRun(role) ? servicesBesideMachines(role) : []) {
       const state = this.#resourceState(resource, role);
-      all.push(state === 'online' ? online : this.#unavailable(state, undefined));
+      if (state !== notRecorded) all.push(state === 'online' ? online : this.#unavailable(state, undefined));
     }
     const impaired = all.find(isImpaired);
     const working = all.includes(notTested) ? notTested : all.find(isWorking);

@@ -19,6 +19,8 @@ export const serviceLevels = {
 
   /** It runs in the simulation, but after a failure whose effect the design does not describe. */
   not_tested: 'not_tested',
+  /** A saved run knows nothing about it. */
+  not_recorded: 'not_tested',
 
   partial_online: 'partial',
   outdated: 'partial',

@@ -16,6 +16,7 @@ import {
   type LineStatesResult,
 } from '../../protocol/simulation';
 import { countUpTo, type History } from '../../run/history';
+import { isRecorded } from '../../run/state';
 import { freeMemory, declaredSubject } from '../../run/subjects';
 import { causesOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { memoize } from '../../util/memoize';
@@ -156,6 +157,7 @@ export function stateWords(
     const words = describeInlineState(subject, status, state);
     const node = subject.kind === 'node' ? cluster.nodes.get(subject.name.toLowerCase()) : undefined;
     if (node?.values.memory === undefined || statuses.reported(node) === 'down') return words;
+    if (!isRecorded(state, node)) return words;
     free ??= freeMemory(cluster, state);
     return { ...words, text: joinDetails(words.text, describeFreeMemory(free.get(node.key) ?? 0)) };
   };

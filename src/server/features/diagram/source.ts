@@ -28,5 +28,6 @@ export function shownSource(
     };
   const step = running.presentation;
   const source = sourceInRun(step.design.cluster, findings, step.run, step);
-  return hasSameMeaning(step.design.documents, design.documents) ? { ...source, cluster: design.cluster } : source;
+  const isCurrent = !step.design.written && hasSameMeaning(step.design.documents, design.documents);
+  return isCurrent ? { ...source, cluster: design.cluster } : source;
 }

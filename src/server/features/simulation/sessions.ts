@@ -115,7 +115,7 @@ export function createSimulations(
   workspace: Workspace,
   client: SimulationClient,
   log: Log,
-  savedRun: (trace: string, design: SimulatedDesign) => Run | undefined,
+  savedRun: NonNullable<SessionHost['savedRun']>,
 ): Simulations {
   const sessions = new Map<string, SimulationSession>();
   const running = new Map<string, RunningSimulation>();

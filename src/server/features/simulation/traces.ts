@@ -1,9 +1,9 @@
 /** Saves a simulation as a `.hatrace` file, and opens such files. */
 
-import type { SimulatedDesign } from '../../../debug/playback';
+import type { Recording, SimulatedDesign } from '../../../debug/playback';
 import type { SavedTrace } from '../../../interchange/hatrace/format';
 import { parseSavedTrace } from '../../../interchange/hatrace/read';
-import { isStale, replayedRun } from '../../../interchange/hatrace/replay';
+import { isStale, replayedCluster, replayedRun } from '../../../interchange/hatrace/replay';
 import { savedTrace, writeTrace } from '../../../interchange/hatrace/write';
 import { writeDuration } from '../../../language/schema/units';
 import type { OpenTraceParams, OpenTraceResult, SaveTraceParams, SaveTraceResult } from '../../../protocol/simulation';
@@ -19,9 +19,12 @@ import type { Simulations } from './sessions';
 export interface Traces {
   /** Reads a trace and finds its design. */
   open(params: OpenTraceParams): Promise<OpenTraceResult>;
-  /** Returns the run of an opened trace, to be shown with a design; undefined if it was not opened. */
-  runOf(uri: string, design: SimulatedDesign): Run | undefined;
+  /** Returns the run of an opened trace, and the design to show it with; undefined if it was not opened. */
+  runOf(uri: string, design: SimulatedDesign): Pick<Recording, 'design' | 'run'> | undefined;
 }
+
+/** The traces of the runs that were opened. Such a run is saved as it was read, because the design may have changed. */
+const tracesOfRuns = new WeakMap<Run, SavedTrace>();
 
 export function createTraces(workspace: Workspace, files: FileReader): Traces {
   const opened = new Map<string, SavedTrace>();
@@ -76,9 +79,13 @@ export function createTraces(workspace: Workspace, files: FileReader): Traces {
         expectations: { passed: expectations.filter(({ passed }) => passed).length, all: expectations.length },
       };
     },
-    runOf: (uri, { cluster, blockingErrors }) => {
+    runOf: (uri, written) => {
       const trace = opened.get(fileKeyOf(uri));
-      return trace && replayedRun(trace, cluster, blockingErrors.length === 0);
+      if (!trace) return undefined;
+      const cluster = replayedCluster(trace, written.cluster);
+      const run = replayedRun(trace, cluster, written.blockingErrors.length === 0);
+      tracesOfRuns.set(run, trace);
+      return { design: cluster === written.cluster ? written : { ...written, cluster, written }, run };
     },
   };
 }
@@ -88,7 +95,7 @@ export function saveTrace(simulations: Simulations, { uri, madeBy }: SaveTracePa
   const running = simulations.presentationOf(uri);
   if (!running) return null;
   const { design, run, scenario } = running.presentation;
-  const trace = savedTrace(design.cluster, run, madeBy);
+  const trace = tracesOfRuns.get(run) ?? savedTrace(design.cluster, run, madeBy);
   const injected = trace.written ? trace.actions.filter(({ apart }) => apart).map(({ text }) => text) : [];
   return { text: writeTrace(trace), name: [scenario, ...injected].join(', ') };
 }

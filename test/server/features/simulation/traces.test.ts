@@ -139,6 +139,16 @@ describe('a run that is saved', () => {
     expect(told).toContain('Role VM2 is online on HostB');
   });
 
+  it('is saved again as it was, also after the design has changed', async () => {
+    const text = await savedText();
+    const client = await started(diskOf({ [beside]: text }));
+    client.open(uri, twoNodes.replace('node "HostA" { memory = 32GB', 'node "HostA" { memory = 1GB'));
+    await client.request(openTraceRequest, { uri: beside, program: uri });
+    await begin(client, 'saved', { trace: beside });
+    const again = await client.request(saveTraceRequest, { uri, madeBy: 'another release' });
+    expect(JSON.parse(again?.text ?? '')).toEqual(JSON.parse(text));
+  });
+
   it('can be shown although its design can no longer be simulated', async () => {
     const text = await savedText();
     const one = await started(diskOf({ [beside]: text }));
