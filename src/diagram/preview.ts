@@ -67,7 +67,7 @@ export interface FailurePreview extends Pick<Diagram, 'sentence'> {
   readonly impact: ImpactGraph;
   /** The actions of its run. */
   readonly actions: readonly string[];
-  /** By the id of the element. An element that keeps running, or only moves with its role, has none. */
+  /** By the id of the element. An element that keeps running has none. */
   readonly effects: ReadonlyMap<string, Effect>;
 }
 

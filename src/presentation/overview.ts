@@ -6,7 +6,7 @@ import { failureQuestions } from '../analysis/questions/survival';
 import { targetQuestions } from '../analysis/questions/targets';
 import { isAcceptedPoint } from '../analysis/rules/design/single-point-of-failure';
 import { targetsOfDesign } from '../analysis/targets/misses';
-import { designFailures, type DesignFailures, type SingleFault } from '../analysis/tolerance/single-faults';
+import { designFailures, leftOutFailures, type DesignFailures, type SingleFault } from '../analysis/tolerance/single-faults';
 import { ids } from '../diagram/ids';
 import type { Losses } from '../diagram/views/losses';
 import type { Design } from '../model/design';
@@ -107,7 +107,11 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
     ({ untested }) => untested === 0,
   );
   const rows = singleFaultRows(cluster, found);
-  const outcomes = { losses: lossesOfDesign(cluster, found), ofAction: outcomesByAction(cluster, found) };
+  const outcomesWith = (leftOut: readonly SingleFault[]): KnownOutcomes => ({
+    losses: lossesOfDesign(cluster, found, leftOut),
+    ofAction: outcomesByAction(cluster, found, leftOut),
+  });
+  const outcomes = outcomesWith([]);
   const applications = [...applicationFaultRows(cluster, found)].map(([name, own]) => ({
     id: ids.application(name),
     rows: own,
@@ -131,10 +135,11 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
   };
   const ofTargets = yield* mapProgress(targetQuestions(simulator, targets), () => undefined);
   const ofFailures = yield* mapProgress(failureQuestions(cluster, found), () => undefined);
+  const leftOut = yield* mapProgress(leftOutFailures(simulator), () => undefined);
   return {
     overview: overviewWith([...questionViews(cluster, [...ofTargets, ...ofFailures]), ...facts]),
     sideBar: withAssumptionRows(verdictsWith(ofTargets, ofFailures), assumed),
     machines: yield* machineOutageCells(simulator, found),
-    outcomes,
+    outcomes: leftOut.length > 0 ? outcomesWith(leftOut) : outcomes,
   };
 }

@@ -236,6 +236,17 @@ export function* designFailures(
   return { ...single, ...(yield* searchNodeSets(simulator, applications)) };
 }
 
+/** Simulates the elements that {@link designFailures} leaves out, such as the volumes of a pool. No verdict rests on them. */
+export function* leftOutFailures(simulator: FailureSimulator): Generator<Progress, readonly SingleFault[], undefined> {
+  const { results } = yield* listSingleFaults(simulator, ['disk', 'storage', 'network'], {
+    isTried: (fault) => isLeftOut(simulator.cluster, fault),
+    includesLeftOut: true,
+    searchesSteps: true,
+    findsConcerns: true,
+  });
+  return results;
+}
+
 /** Returns the single point of failure that each smaller one fails with, as a disk does with its storage. */
 export function partsOfPoints(cluster: Cluster, outcomes: readonly Outcome[]): ReadonlyMap<Fault, Fault> {
   return partsAmong(cluster, outcomes.filter(isFatal));

@@ -8,8 +8,6 @@ export interface LayoutGraph {
   readonly direction: 'DOWN' | 'RIGHT';
   /** Boxes are close together, at the price of more bends in the arrows. */
   readonly isCompact: boolean;
-  /** Boxes to which no arrow leads are in the first layer. */
-  readonly hasSourcesFirst: boolean;
   readonly boxes: readonly (readonly [width: number, height: number])[];
   /** A distinct arrow only shares its end with other distinct ones. */
   readonly arrows: readonly (readonly [from: number, to: number, isDistinct?: boolean])[];
@@ -78,7 +76,7 @@ const sides = { DOWN: ['SOUTH', 'NORTH'], RIGHT: ['EAST', 'WEST'] } as const;
  * The arrows of a box leave it together. Arrows only arrive together if their boxes have the same targets: any other
  * shared line would suggest an arrow that does not exist.
  */
-function toElk({ direction, isCompact, hasSourcesFirst, boxes, arrows, layers, keepsOrder }: LayoutGraph): ElkNode {
+function toElk({ direction, isCompact, boxes, arrows, layers, keepsOrder }: LayoutGraph): ElkNode {
   const [exit, entry] = sides[direction];
   const ports = boxes.map(() => new Map<string, ElkPort>());
   const portOf = (box: number, side: string, name = ''): string => {
@@ -92,6 +90,8 @@ function toElk({ direction, isCompact, hasSourcesFirst, boxes, arrows, layers, k
     sources: [portOf(from, exit)],
     targets: [portOf(to, entry, targets[from]?.join())],
   }));
+  // A box without arrows needs nothing, so it belongs into the last layer.
+  const connected = new Set(arrows.flatMap(([from, to]) => [from, to]));
   // The interactive strategy reads the layers from the positions of the boxes.
   const layerHeight = Math.max(...boxes.map(([, height]) => height)) + layerGap;
   const children = boxes.map(([width, height], index) => ({
@@ -103,8 +103,7 @@ function toElk({ direction, isCompact, hasSourcesFirst, boxes, arrows, layers, k
     layoutOptions: {
       'elk.portConstraints': 'FIXED_SIDE',
       'elk.alignment': direction === 'DOWN' ? 'TOP' : 'LEFT',
-      'elk.layered.layering.layerConstraint':
-        hasSourcesFirst && arrows.every(([, to]) => to !== index) ? 'FIRST' : 'NONE',
+      'elk.layered.layering.layerConstraint': !layers && !connected.has(index) ? 'LAST' : 'NONE',
     },
   }));
   const own = {

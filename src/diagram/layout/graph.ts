@@ -16,7 +16,7 @@ export interface GraphArrow extends Pick<Line, 'style' | 'emphasis'> {
   readonly isDistinct?: boolean;
 }
 
-export interface BoxGraph extends Pick<LayoutGraph, 'hasSourcesFirst' | 'layers' | 'keepsOrder'> {
+export interface BoxGraph extends Pick<LayoutGraph, 'layers' | 'keepsOrder'> {
   /** A plain card is a gate. A function lays out its own block, up to a width. */
   readonly nodes: readonly (CardBox | Card | ((maxWidth: number) => LayoutBlock))[];
   readonly arrows: readonly GraphArrow[];
@@ -29,12 +29,17 @@ export interface Arrangement {
   readonly isCompact?: boolean;
 }
 
-/** From the best to the worst. */
+const wide: Arrangement = { direction: 'DOWN', maxBoxWidth: 248 };
+const compact: Arrangement = { direction: 'DOWN', maxBoxWidth: 176, isCompact: true };
+const narrow: Arrangement = { direction: 'DOWN', maxBoxWidth: 136, isCompact: true };
+
+/** Both lists go from the best to the worst. */
+const downward = [wide, compact, narrow] as const;
 const arrangements: readonly [Arrangement, ...Arrangement[]] = [
-  { direction: 'DOWN', maxBoxWidth: 248 },
+  wide,
   { direction: 'RIGHT', maxBoxWidth: 248 },
-  { direction: 'DOWN', maxBoxWidth: 176, isCompact: true },
-  { direction: 'DOWN', maxBoxWidth: 136, isCompact: true },
+  compact,
+  narrow,
   { direction: 'RIGHT', maxBoxWidth: 136 },
 ];
 
@@ -72,20 +77,17 @@ function blocksOf({ nodes, arrows }: BoxGraph, { direction, maxBoxWidth }: Arran
   });
 }
 
-/** Estimates the size of a graph from its layers, without the engine. Lines that bend or pass a layer add to it. */
-export function leastSizeOf(graph: BoxGraph, arrangement: Arrangement): Pick<LayoutBlock, 'width' | 'height'> {
-  const blocks = blocksOf(graph, arrangement);
+/** Estimates the size of a downward graph from its layers, without the engine. Lines that bend or pass a layer add to it. */
+export function leastSizeOf(graph: BoxGraph, maxBoxWidth: number): Pick<LayoutBlock, 'width' | 'height'> {
+  const blocks = blocksOf(graph, { direction: 'DOWN', maxBoxWidth });
   const widths = blocks.map(({ width }) => width);
   const layers = wrappedLayers(widths, graph.arrows, Infinity).map((layer) =>
     layer.flatMap((box) => blocks[box] ?? []),
   );
-  const alongLayer = (size: 'width' | 'height'): number =>
-    Math.max(...layers.map((layer) => sumBy(layer, (block) => block[size] + boxGap) - boxGap));
-  const acrossLayers = (size: 'width' | 'height'): number =>
-    sumBy(layers, (layer) => Math.max(...layer.map((block) => block[size])) + layerGap) - layerGap;
-  return arrangement.direction === 'DOWN'
-    ? { width: alongLayer('width'), height: acrossLayers('height') }
-    : { width: acrossLayers('width'), height: alongLayer('height') };
+  return {
+    width: Math.max(...layers.map((layer) => sumBy(layer, ({ width }) => width + boxGap) - boxGap)),
+    height: sumBy(layers, (layer) => Math.max(...layer.map(({ height }) => height)) + layerGap) - layerGap,
+  };
 }
 
 export async function arrangeGraph(
@@ -93,13 +95,12 @@ export async function arrangeGraph(
   arrangement: Arrangement,
   engine: LayoutEngine,
 ): Promise<LayoutBlock & GraphLayout> {
-  const { arrows, hasSourcesFirst, layers, keepsOrder } = boxGraph;
+  const { arrows, layers, keepsOrder } = boxGraph;
   const { direction, isCompact = false } = arrangement;
   const blocks = blocksOf(boxGraph, arrangement);
   const graph: LayoutGraph = {
     direction,
     isCompact,
-    hasSourcesFirst,
     layers,
     keepsOrder,
     boxes: blocks.map(({ width, height }) => [width, height]),
@@ -126,8 +127,8 @@ export async function graphBlock(
   graph: BoxGraph,
   width: number,
   engine: LayoutEngine,
+  [first, ...others] = arrangements,
 ): Promise<LayoutBlock & GraphLayout> {
-  const [first, ...others] = arrangements;
   let best = await arrangeGraph(graph, first, engine);
   for (const arrangement of others) {
     if (best.width <= width) break;
@@ -137,13 +138,21 @@ export async function graphBlock(
   return best;
 }
 
+/** Lays out a graph from top to bottom. Its layers wrap if narrower boxes do not make it fit. */
+export async function downwardGraphBlock(graph: BoxGraph, width: number, engine: LayoutEngine): Promise<LayoutBlock> {
+  const unwrapped = await graphBlock(graph, width, engine, downward);
+  if (unwrapped.width <= width) return unwrapped;
+  const widths = blocksOf(graph, narrow).map((block) => block.width);
+  return arrangeGraph({ ...graph, layers: wrappedLayers(widths, graph.arrows, width) }, narrow, engine);
+}
+
 function isReadable(layout: GraphLayout, width: number): boolean {
   return layout.width <= width && countCrossings(layout.routes) <= 1;
 }
 
-/** Checks whether the result of {@link graphBlock} fits the width, and has at most one crossing. */
+/** Checks whether a graph fits the width from top to bottom without wrapping, and has at most one crossing. */
 export async function isGraphReadable(graph: BoxGraph, width: number, engine: LayoutEngine): Promise<boolean> {
-  return isReadable(await graphBlock(graph, width, engine), width);
+  return isReadable(await graphBlock(graph, width, engine, downward), width);
 }
 
 /** Lays out a graph from top to bottom; undefined if that is too wide, or has more than one crossing. */
@@ -152,6 +161,6 @@ export async function simpleGraphBlock(
   width: number,
   engine: LayoutEngine,
 ): Promise<LayoutBlock | undefined> {
-  const block = await arrangeGraph(graph, arrangements[0], engine);
+  const block = await arrangeGraph(graph, wide, engine);
   return isReadable(block, width) ? block : undefined;
 }

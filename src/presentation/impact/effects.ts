@@ -6,10 +6,7 @@ import { anchorsOf } from '../../diagram/anchors';
 import { deviceId, ids, machineId, parseId, resourceId } from '../../diagram/ids';
 import { affectsOnlySome, mergeEffects, type Effect } from '../../diagram/preview';
 import { idOfSubject, subjectOfElement } from '../../diagram/subjects';
-import { findElement } from '../../diagram/views/dependencies/focus';
-import { dependencyGraphOf, type DependencyGraph } from '../../diagram/views/dependencies/graph';
-import { isResource, leavesOf, type DependencyElement } from '../../diagram/views/dependencies/needs';
-import { viewInputOf, type ViewInput } from '../../diagram/views/input';
+import { viewInputOf } from '../../diagram/views/input';
 import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { isVirtualMachine, type Group } from '../../model/elements';
@@ -17,11 +14,12 @@ import { allGroups } from '../../model/guest-clusters';
 import { siteLinks } from '../../model/links';
 import { machinesOf } from '../../model/owners';
 import { sourceInRun } from '../diagram-source';
+import { historyOf } from '../../run/history';
 import { kindsWithOutages, shouldServe, totalDuration } from '../../run/outages';
 import { isImpaired } from '../../run/status/states';
 import { statusesAt, type Statuses } from '../../run/status/statuses';
-import type { Run, Subject } from '../../run/trace';
-import { append, groupBy } from '../../util/arrays';
+import { subjectOf, type Run, type Subject } from '../../run/trace';
+import { groupBy } from '../../util/arrays';
 
 type Effects = Map<string, Effect>;
 
@@ -58,42 +56,16 @@ function effectOnMachinesOf(group: Group, cluster: Cluster, effects: Effects): E
   return { level: worst.level, outage_ms: worst.outage_ms };
 }
 
-/** Returns the ids of `failed`, and of the resources of a role that need them, directly or not. */
-function dependentsIn(group: Group, failed: readonly DependencyElement[], graph: DependencyGraph): ReadonlySet<string> {
-  const users = new Map<string, string[]>();
-  const reached = new Set<DependencyElement>(group.resources);
-  // Both loops also visit what they add.
-  for (const user of reached) {
-    for (const need of leavesOf(isResource(user) ? graph.needsInFrame(user) : graph.needsOf(user))) {
-      append(users, graph.idOf(need), graph.idOf(user));
-      reached.add(need);
-    }
-  }
-  const dependents = new Set(failed.map((element) => graph.idOf(element)));
-  for (const id of dependents) for (const user of users.get(id) ?? []) dependents.add(user);
-  return dependents;
-}
-
-/** Adds the resources of a role that stay down, and those that come back and need a failed element. */
-function addResources(
-  effects: Effects,
-  group: Group,
-  failedIds: readonly string[],
-  atStart: Statuses,
-  atEnd: ViewInput,
-): void {
-  const { cluster, source, initialView = atEnd.stateView } = atEnd;
-  const restarted: string[] = [];
+/** Adds the resources of a role that stay down, and those that go offline and come back. */
+function addResources(effects: Effects, group: Group, run: Run, atStart: Statuses, atEnd: Statuses): void {
+  const history = historyOf(run);
   for (const resource of group.resources) {
     if (isVirtualMachine(resource) || atStart.services.ofResource(resource).state !== 'online') continue;
-    if (isImpaired(atEnd.statuses.services.ofResource(resource))) effects.set(resourceId(resource), staysDown);
-    else if (source.run?.changing.has(resource.key) === true) restarted.push(resourceId(resource));
+    const id = resourceId(resource);
+    const hasStopped = history.changesOf(subjectOf('resource', resource.name), 'state').length > 0;
+    if (isImpaired(atEnd.services.ofResource(resource))) effects.set(id, staysDown);
+    else if (hasStopped && !effects.has(id)) effects.set(id, { level: 'interrupted' });
   }
-  if (restarted.length === 0) return;
-  const graph = dependencyGraphOf(cluster, initialView);
-  const failed = failedIds.flatMap((id) => findElement({ cluster, graph }, id) ?? []);
-  const dependents = dependentsIn(group, failed, graph);
-  for (const id of restarted) if (dependents.has(id) && !effects.has(id)) effects.set(id, { level: 'interrupted' });
 }
 
 const infrastructureKinds: ReadonlySet<string> = new Set(['site', 'rack', 'node', 'switch', 'server', 'witness']);
@@ -128,7 +100,6 @@ export function* failureEffects(
 ): Generator<unknown, Effects, undefined> {
   const atEnd = viewInputOf(sourceInRun(cluster, [], run), { view: 'dependencies', width: 0 });
   const atStart = statusesAt(cluster, run, 0);
-  const failedIds = failed.map((subject) => idOfSubject(cluster, subject));
   const effects = effectsOnServices(cluster, run);
   for (const [index, group] of allGroups(cluster).entries()) {
     if (index % groupsInSlice === 0) yield;
@@ -140,7 +111,7 @@ export function* failureEffects(
       : (effectOnMachinesOf(group, cluster, effects) ?? effects.get(id));
     if (effect) effects.set(id, effect);
     if (effect || group.resources.some(({ key }) => atEnd.source.run?.changing.has(key)))
-      addResources(effects, group, failedIds, atStart, atEnd);
+      addResources(effects, group, run, atStart, atEnd.statuses);
   }
   for (const id of lostInfrastructure(cluster, atStart, atEnd.statuses)) effects.set(id, staysDown);
   if (!runResult(cluster, run).isClusterRunning) effects.set(ids.cluster(cluster.name), staysDown);

@@ -3,7 +3,8 @@
  * the size of a card must not depend on them.
  */
 
-import { allDown, lostApplications } from '../../analysis/failures/outcome';
+import type { Loss } from '../../analysis/failures/losses';
+import { allDown, isAnyApplicationDown, lostApplications, type ApplicationEffect } from '../../analysis/failures/outcome';
 import type { Fault } from '../../analysis/failures/faults';
 import { servicesOf, type Service } from '../../analysis/failures/services';
 import {
@@ -17,6 +18,7 @@ import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-
 import { ids } from '../../diagram/ids';
 import type { ApplicationLosses, Losses, LossText } from '../../diagram/views/losses';
 import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
 import { distinct } from '../../util/arrays';
 import { formatCount, formatNumber, formatSome } from '../../util/text';
 import { describeResultAlone, levelOf } from './single-faults';
@@ -55,13 +57,27 @@ function wordingsOfDown(result: SingleFault, total: number): readonly string[] {
   return [...names.map((text) => `${text}, maybe more`), `${count}+ down`];
 }
 
-function wordingsOfInterruption({ applications, interrupted }: SingleFault, total: number): readonly string[] {
-  const names = namesOf(
-    applications.filter(({ outage_ms }) => outage_ms > 0 && outage_ms < Infinity),
-    interrupted.map(({ service }) => service),
-    total,
-  );
-  return [...names.map((text) => `interrupts ${text}`), 'interruption', 'interrupts'];
+function interruptedApplications({ applications }: SingleFault): readonly ApplicationEffect[] {
+  return applications.filter(({ outage_ms }) => outage_ms > 0 && outage_ms < Infinity);
+}
+
+/** Every wording has the time, which tells it from those for what stays down. */
+function wordingsOfInterruption(result: SingleFault, total: number): readonly string[] {
+  const applications = interruptedApplications(result);
+  const services = result.interrupted.map(({ service }) => service);
+  const lengths_ms = [...applications, ...result.interrupted].map(({ outage_ms }) => outage_ms);
+  const time = formatRounded(lengths_ms.reduce((longest, length) => Math.max(longest, length), 0));
+  const isSame = lengths_ms.every((length) => formatRounded(length) === time);
+  const names = namesOf(applications, services, total);
+  return [...names.map((text) => `${text} for ${isSame ? '' : 'up to '}${time}`), `${time} down`, time, 'interruption'];
+}
+
+/** Checks whether all that stays down are resources that no service needs, while an application is interrupted. */
+function onlyInterruptsApplications(result: SingleFault): boolean {
+  const keepsServices = ({ parts }: Loss): boolean =>
+    parts?.every(({ isPartial, lost }) => isPartial && lost.length === 0) === true;
+  const isAllRunning = result.unprotected.length === 0 && result.lost.every(keepsServices) && !isAnyApplicationDown(result);
+  return isAllRunning && !result.untested && interruptedApplications(result).length > 0;
 }
 
 /** Names alone mean that these stay down. */
@@ -74,7 +90,7 @@ function wordingsOf(result: SingleFault, total: number): readonly string[] {
   }
   switch (level) {
     case 'staysDown':
-      return wordingsOfDown(result, total);
+      return onlyInterruptsApplications(result) ? wordingsOfInterruption(result, total) : wordingsOfDown(result, total);
     case 'notTested':
       return ['not tested'];
     case 'interrupted':
@@ -124,11 +140,12 @@ function lossesOfApplication(name: string, { results, skipped }: SingleFaults): 
   return { elements: fatal.map(idOfFault), predicate };
 }
 
-/** Returns what the diagrams say about the single faults of a design. */
-export function lossesOfDesign(cluster: Cluster, faults: SingleFaults): Losses {
+/** Returns what the diagrams say about the single faults of a design. `leftOut` are only for their own cards. */
+export function lossesOfDesign(cluster: Cluster, faults: SingleFaults, leftOut: readonly SingleFault[] = []): Losses {
+  const results = [...faults.results, ...leftOut];
   const total = servicesOf(cluster).length;
   return {
-    ofElement: new Map(faults.results.map((result) => [idOfFault(result.fault), lossText(result, total)])),
+    ofElement: new Map(results.map((result) => [idOfFault(result.fault), lossText(result, total)])),
     ofApplication: new Map(
       cluster.applications.all.map(({ name }) => [ids.application(name), lossesOfApplication(name, faults)]),
     ),

@@ -206,12 +206,13 @@ function gravestFirst(left: SingleFault, right: SingleFault): number {
   );
 }
 
-/** Returns the outcome of each single fault, by the action that causes it. */
-export function outcomesByAction(cluster: Cluster, { results }: SingleFaults): ReadonlyMap<string, ChoiceOutcome> {
+/** Returns the outcome of each single fault, by the action that causes it. Those that are `leftOut` rank last. */
+export function outcomesByAction(cluster: Cluster, { results }: SingleFaults, leftOut: readonly SingleFault[] = []): ReadonlyMap<string, ChoiceOutcome> {
   const total = servicesOf(cluster).length;
   const witnessDisk = quorumSetup(cluster).disk;
   const outcomes = new Map<string, ChoiceOutcome>();
-  for (const [rank, result] of results.toSorted(gravestFirst).entries()) {
+  const ranked = [...results.toSorted(gravestFirst), ...leftOut.toSorted(gravestFirst)];
+  for (const [rank, result] of ranked.entries()) {
     const { fault } = result;
     const mark = markOfFault(cluster, result, result.stillDown.length > 0);
     const outcome = { text: describeResultAlone(result, total), mark, rank };

@@ -59,6 +59,18 @@ export function connectedApplications(
   });
 }
 
+/** Returns what all virtual machines in the rows of some applications need, apart from the base. */
+export function commonNeedsOf(
+  applications: readonly Application[],
+  { graph, base }: DependencyInput,
+): readonly DependencyNeed[] {
+  const members = distinct(applications.flatMap((application) => leavesOf(graph.needsOf(application))));
+  const [first, ...others] = members.filter(({ kind }) => kind === 'virtual_machine');
+  if (!first || others.length === 0) return [];
+  const tagged = graph.needsOf(first).filter((need) => need.kind === 'some' || !base.has(need));
+  return tagged.filter((need) => others.every((machine) => graph.needsOf(machine).includes(need)));
+}
+
 /** Lists the elements in some needs, each with the gates that lead to it. */
 function pathsOf(
   user: Application,
@@ -89,6 +101,8 @@ export class ApplicationGraph {
     private readonly applications: readonly Application[],
     private readonly rows: DependencyRows,
     private readonly input: DependencyInput,
+    /** The rows get no tags for these. */
+    private readonly commonNeeds: readonly DependencyNeed[],
   ) {
     this.#indexes = new Map(applications.map((application, index) => [application, index]));
     this.#arrows = applications.flatMap((application, from) => this.#arrowsOf(application, from));
@@ -125,7 +139,7 @@ export class ApplicationGraph {
     engine: LayoutEngine,
     layers?: LayoutGraph['layers'],
   ): Promise<LayoutBlock & GraphLayout> {
-    const graph = { nodes: cards.map((card) => () => card), arrows: this.#arrows, hasSourcesFirst: false, layers };
+    const graph = { nodes: cards.map((card) => () => card), arrows: this.#arrows, layers };
     return arrangeGraph(graph, { direction: 'DOWN', maxBoxWidth: Infinity, isCompact: layers !== undefined }, engine);
   }
 
@@ -154,7 +168,7 @@ export class ApplicationGraph {
       const rest = distinct(leavesOf(parts.filter((part) => !isShown(part))));
       const own = shown.map((need, index): MemberRow => {
         const id = `${path}/${index}`;
-        return need.kind === 'some' ? { id, name: gateName(need), rows: rowsOf(need.of, id) } : this.rows.member(need);
+        return need.kind === 'some' ? { id, name: gateName(need), rows: rowsOf(need.of, id) } : this.rows.member(need, this.commonNeeds);
       });
       return rest.length > 0 ? [...own, this.rows.countCard(folding.nextPageId, rest, own.length > 0, false)] : own;
     };

@@ -5,13 +5,13 @@ import { concatenated, distinct, sumBy } from '../../../util/arrays';
 import { machineClustersOf } from '../../ids';
 import { centered, type LayoutBlock } from '../../layout/blocks';
 import { countCrossings } from '../../layout/crossings';
-import { boxGap, layerGap, type LayoutEngine } from '../../layout/engine';
-import { arrangeGraph, leastSizeOf, type Arrangement, type BoxGraph } from '../../layout/graph';
+import { boxGap, type LayoutEngine } from '../../layout/engine';
+import { arrangeGraph, leastSizeOf, type BoxGraph } from '../../layout/graph';
 import { wrappedLayers } from '../../layout/layers';
 import type { PieceBoxes } from './boxes';
 import { withoutClicks, type DependencyInput } from './focus';
 import { leavesOf, type DependencyElement, type DependencyNeed } from './needs';
-import { frameOf, heightBelowPieces, membersOf, notableWorkloads, type Piece } from './pieces';
+import { frameOf, heightBelowPieces, membersOf, notableWorkloads, splitRoles, type Piece } from './pieces';
 import { DependencyRows, type NodePlace } from './rows';
 
 const maxCrossings = 2;
@@ -59,8 +59,8 @@ function inOrderOfVolumes(elements: readonly DependencyElement[], { graph }: Dep
 }
 
 /**
- * Returns the elements of a design that a line connects. undefined if they are too many, or if all roles have frames,
- * which show their disks already. A frame that a run affects has to come first, so that also means pieces.
+ * Returns the elements of a design that a line connects, without the roles that have frames. undefined if they are too
+ * many, or if an application or cluster needs a frame. A frame that a run affects also means pieces.
  */
 export function wholePiece(input: DependencyInput): Piece | undefined {
   const { cluster, graph } = input;
@@ -68,10 +68,11 @@ export function wholePiece(input: DependencyInput): Piece | undefined {
   if (Math.max(graph.volumes.size, services.length) > maxOfKind) return undefined;
   const roles = concatenated(graph.roles, graph.guestRoles);
   if (roles.length > maxRoles) return undefined;
-  const frames = roles.filter((role) => frameOf(role, input));
-  if (frames.length === roles.length || frames.length > maxOfKind || frames.some(input.isAffected)) return undefined;
+  const { frames, machines } = splitRoles(roles, input);
+  if (machines.length === 0 || frames.length > maxOfKind || frames.some(input.isAffected)) return undefined;
   const members = services.flatMap((service) => membersOf(service, input));
-  const users = distinct([...services, ...notableWorkloads(roles, input), ...roles, ...members]);
+  if (members.some((member) => frameOf(member, input))) return undefined;
+  const users = distinct([...services, ...notableWorkloads(machines, input), ...machines, ...members]);
   const elements = new Set([...inOrderOfVolumes(users, input), ...graph.volumes.keys()]);
   const connected = new Set<DependencyElement>();
   // The loop also visits what it adds.
@@ -86,37 +87,21 @@ export function wholePiece(input: DependencyInput): Piece | undefined {
   return { subject: undefined, needs: new Map(drawn.map((element) => [element, drawnNeedsOf(element, input)])) };
 }
 
-type Direction = Arrangement['direction'];
-
 /** From the best to the worst. */
 const nodePlaces: readonly NodePlace[] = ['below', 'behind', 'nowhere'];
 
-/** A way to draw the graph. */
-interface Form {
-  readonly direction: Direction;
-  readonly nodePlace: NodePlace;
-}
-
-/** From left to right, a graph usually has this many layers. */
-const usualLayers = 4;
-
 /** Returns how many cards share the width with one that says what its failure stops. */
-function cardsAcross({ nodes }: PieceBoxes, direction: Direction, { kind }: DependencyElement): number {
-  if (direction === 'RIGHT') return usualLayers;
+function cardsAcross({ nodes }: PieceBoxes, { kind }: DependencyElement): number {
   return nodes.filter((node) => node.kind === 'box' && node.elements[0].kind === kind).length;
 }
 
-/** Returns the directions in which a graph has a chance, the better one first. This needs no cards, so it is cheap. */
-function possibleDirections({ nodes, arrows }: PieceBoxes, width: number): readonly Direction[] {
-  if (nodes.length > maxBoxes || arrows.length - nodes.length >= maxRings) return [];
+/** Checks whether a graph has a chance to fit. This needs no cards, so it is cheap. */
+function mayFit({ nodes, arrows }: PieceBoxes, width: number): boolean {
+  if (nodes.length > maxBoxes || arrows.length - nodes.length >= maxRings) return false;
   const widths = nodes.map(({ kind }) => (kind === 'box' ? minBoxWidth : 0));
   const ends = arrows.map(({ from, to }) => ({ from: nodes.indexOf(from), to: nodes.indexOf(to) }));
-  const layers = wrappedLayers(widths, ends, Infinity).map((layer) => layer.map((node) => widths[node] ?? 0));
-  const leastWidths = {
-    DOWN: Math.max(...layers.map((layer) => sumBy(layer, (own) => own + boxGap) - boxGap)),
-    RIGHT: sumBy(layers, (layer) => Math.max(...layer) + layerGap) - layerGap,
-  };
-  return (['DOWN', 'RIGHT'] as const).filter((direction) => leastWidths[direction] <= width);
+  const layers = wrappedLayers(widths, ends, Infinity);
+  return layers.every((layer) => sumBy(layer, (node) => (widths[node] ?? 0) + boxGap) - boxGap <= width);
 }
 
 /** Returns the height that the panel leaves for the graph, and the greatest that is acceptable, in px. */
@@ -127,27 +112,19 @@ function heightsOf({ options, source }: DependencyInput): { readonly wanted: num
   return { wanted: height, max: height };
 }
 
-/** Lists the forms that can fit the width: first those that also fit the panel, and then the others from the lowest. */
-function* formsThatMayFit(
-  possible: readonly Direction[],
-  graphOf: (form: Form) => BoxGraph,
-  input: DependencyInput,
-): Generator<Form> {
+/** Lists the places with which the width can do: first those that also fit the panel, and then the others from the lowest. */
+function* placesThatMayFit(graphOf: (nodePlace: NodePlace) => BoxGraph, input: DependencyInput): Generator<NodePlace> {
   const { wanted, max } = heightsOf(input);
-  const tooHigh: (Form & { readonly height: number })[] = [];
-  for (const direction of possible) {
-    const sizeWith = (nodePlace: NodePlace) =>
-      leastSizeOf(graphOf({ direction, nodePlace }), { direction, maxBoxWidth });
-    const narrowest = sizeWith('nowhere');
-    if (narrowest.width > input.width) continue;
-    for (const nodePlace of nodePlaces) {
-      const { width, height } = nodePlace === 'nowhere' ? narrowest : sizeWith(nodePlace);
-      if (width > input.width || height > max) continue;
-      if (height <= wanted) yield { direction, nodePlace };
-      else tooHigh.push({ direction, nodePlace, height });
-    }
+  const narrowest = leastSizeOf(graphOf('nowhere'), maxBoxWidth);
+  if (narrowest.width > input.width) return;
+  const tooHigh: { readonly nodePlace: NodePlace; readonly height: number }[] = [];
+  for (const nodePlace of nodePlaces) {
+    const { width, height } = nodePlace === 'nowhere' ? narrowest : leastSizeOf(graphOf(nodePlace), maxBoxWidth);
+    if (width > input.width || height > max) continue;
+    if (height <= wanted) yield nodePlace;
+    else tooHigh.push({ nodePlace, height });
   }
-  yield* tooHigh.sort((left, right) => left.height - right.height);
+  yield* tooHigh.sort((left, right) => left.height - right.height).map(({ nodePlace }) => nodePlace);
 }
 
 /** Lays out the result of {@link wholePiece}; undefined if it does not fit. */
@@ -158,17 +135,17 @@ export async function connectedBlock(
 ): Promise<LayoutBlock | undefined> {
   const rows = new DependencyRows(input);
   const boxes = rows.boxes(piece);
-  const directions = possibleDirections(boxes, input.width);
-  const graphOf = (filler: DependencyRows, { direction, nodePlace }: Form): BoxGraph =>
-    filler.boxGraph(piece, boxes, { nodePlace, cardsAcross: (element) => cardsAcross(boxes, direction, element) });
+  if (!mayFit(boxes, input.width)) return undefined;
+  const graphOf = (filler: DependencyRows, nodePlace: NodePlace): BoxGraph =>
+    filler.boxGraph(piece, boxes, { nodePlace, cardsAcross: (element) => cardsAcross(boxes, element) });
   const usualRows = new DependencyRows(withoutClicks(input));
   let layouts = 0;
-  for (const form of formsThatMayFit(directions, (tried) => graphOf(usualRows, tried), input)) {
-    const graph = graphOf(rows, form);
+  for (const nodePlace of placesThatMayFit((tried) => graphOf(usualRows, tried), input)) {
+    const graph = graphOf(rows, nodePlace);
     for (const isCompact of [false, true]) {
       if (layouts === maxLayouts) return undefined;
       layouts += 1;
-      const block = await arrangeGraph(graph, { direction: form.direction, maxBoxWidth, isCompact }, engine);
+      const block = await arrangeGraph(graph, { direction: 'DOWN', maxBoxWidth, isCompact }, engine);
       if (countCrossings(block.routes) > maxCrossings) return undefined;
       if (block.width <= input.width) return centered(block, input.width);
     }

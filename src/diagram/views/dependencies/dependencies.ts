@@ -24,12 +24,12 @@ import {
 } from '../../layout/blocks';
 import { layOutText, nameWidth } from '../../layout/card';
 import type { LayoutEngine } from '../../layout/engine';
-import { graphBlock, isGraphReadable } from '../../layout/graph';
+import { downwardGraphBlock, isGraphReadable } from '../../layout/graph';
 import { ruledHeading } from '../../layout/heading';
 import { legend, type LegendItem } from '../../layout/legend';
 import { tagBlocks, taggedCardBlock, widthOfBox, type TaggedCard } from '../../layout/tagged-card';
 import { stroke, swatch } from '../../paint/marks';
-import { ApplicationGraph, connectedApplications } from './application-graph';
+import { ApplicationGraph, commonNeedsOf, connectedApplications } from './application-graph';
 import { hasLossLines } from './cards';
 import { connectedBlock, wholePiece } from './connected';
 import { quorumOf } from './cluster-needs';
@@ -39,9 +39,10 @@ import { describeNeeds, isUnmet, type DependencyElement } from './needs';
 import {
   aloneSections,
   designSections,
+  neededByBase,
   runSections,
+  sectionsAbove,
   sectionsBelow,
-  summarizedStorage,
   heightBelowPieces,
   type Piece,
   type PieceSection,
@@ -95,7 +96,7 @@ class DependencyLayout {
     this.#rows = new DependencyRows(input);
   }
 
-  /** Whether a piece fits the width in some direction, with at most one crossing. */
+  /** Whether a piece fits the width, with at most one crossing. */
   async isReadable(piece: Piece): Promise<boolean> {
     const graph = this.#rows.graph(piece, maxPieceSize);
     return graph !== undefined && (await isGraphReadable(graph, this.input.width, this.engine));
@@ -108,7 +109,8 @@ class DependencyLayout {
     const limit = Math.max(maxRows, 3 * Math.floor(width / 160) - 1);
     const blocks = sections.map(async ({ title, cards, isFolded, maxCards, pieces, applications = [], fold }) => {
       const line = fold && cardBlock(this.#rows.sectionLine(title, fold), width);
-      if (fold?.toggle.unfolded === false) return line;
+      if (fold?.toggle.unfolded === false)
+        return stack([line, cardGrid(this.#rows.cards(title, fold.volumes, 3 * limit), width)], gap);
       const prompt = isFolded && options.isImage !== true ? ': select one to draw it' : '';
       const hasHeading = title !== '' && (sections.length > 1 || isFolded || hasNeighbors);
       // Beside the first piece of a run, the cards of the others matter less.
@@ -136,15 +138,9 @@ class DependencyLayout {
     if (cards.length === 0) return undefined;
     const title = { id: 'base', kind: 'cluster', name: 'Every role needs', style: 'frame' } as const;
     const own = frame(title, width, cardGrid(cards, width - 2 * gap), { inset: gap });
-    return stack([own, await this.#pieces(present(quorum?.piece), width)], pieceGap);
-  }
-
-  /** Says at the top what a disk stops, while *Volumes* is folded. */
-  summary(): LayoutBlock | undefined {
-    const { width } = this.input;
-    const elements = summarizedStorage(this.input);
-    const cards = elements.map((element) => this.#rows.summary(element, elements.length));
-    return cards.length > 0 ? stack([ruledHeading('Storage', width), cardGrid(cards, width)], gap) : undefined;
+    const needed = { title: 'Storage networks', cards: neededByBase(this.input), isFolded: false, pieces: [] };
+    const below = await this.sections([needed], true);
+    return stack([own, await this.#pieces(present(quorum?.piece), width), below], pieceGap);
   }
 
   /** The line that unfolds what a run does not affect. */
@@ -197,11 +193,16 @@ class DependencyLayout {
   async #applications(applications: readonly Application[]): Promise<LayoutBlock> {
     const { input } = this;
     const sets = connectedApplications(applications, maxPieceSize, input);
-    const graphs = sets.map((set) => new ApplicationGraph(set, this.#rows, input));
+    const commonNeeds = commonNeedsOf(applications, input);
+    const graphs = sets.map((set) => new ApplicationGraph(set, this.#rows, input, commonNeeds));
     const blocks = await Promise.all(graphs.map((graph) => graph.layOut(this.engine)));
     const rows = wrapRows(blocks, input.width, gap).map((some) => row(some, gap));
+    const common = commonNeeds.length > 0 ? this.#rows.commonFrame(commonNeeds) : undefined;
     return stack(
-      rows.map((block) => centered(block, Math.max(block.width, input.width))),
+      [
+        ...rows.map((block) => centered(block, Math.max(block.width, input.width))),
+        common && this.#frame(common, space(0, 0), input.width).widened(input.width),
+      ],
       pieceGap,
     );
   }
@@ -227,7 +228,7 @@ class DependencyLayout {
     const available = subject?.kind === 'group' ? width - 2 * gap : width;
     const graph = this.#rows.graph(piece, maxPieceSize);
     const content = graph
-      ? await graphBlock(graph, available, this.engine)
+      ? await downwardGraphBlock(graph, available, this.engine)
       : cardGrid(this.#rows.withoutLines(piece, maxPieceSize), available);
     return subject?.kind === 'group'
       ? this.#frame(this.#rows.frame(subject, piece), content, width)
@@ -313,7 +314,9 @@ async function connectedDesign(common: DependencyInput, engine: LayoutEngine): P
   const graph = await connectedBlock(whole, input, engine);
   if (!graph) return undefined;
   const layout = new DependencyLayout(input, engine);
-  return layout.picture(stack([graph, await layout.sections(sectionsBelow(whole, input), true)], pieceGap));
+  const above = await layout.sections(sectionsAbove(input), true);
+  const below = await layout.sections(sectionsBelow(whole, input), true);
+  return layout.picture(stack([above, graph, below], pieceGap));
 }
 
 /** Lays out the pieces of a design. *Volumes* is only folded if the open picture would not fit the panel. */
@@ -331,11 +334,8 @@ async function designInPieces(
   const room = (input.options.height ?? 0) - heightBelowPieces - stack([above, below], pieceGap).height - pieceGap;
   const open = { ...volumes, fold: undefined };
   const usualLayout = new DependencyLayout(withoutClicks(input), engine);
-  if (room > 0 && (await usualLayout.sections([open], true)).height <= room)
-    return stack([above, await layout.sections([open], true), below], pieceGap);
-  const summary = layout.summary();
-  const rule = summary && sections[0]?.title === '' ? ruledHeading('Applications', input.width) : undefined;
-  return stack([summary, stack([rule, above], gap), await layout.sections([volumes], true), below], pieceGap);
+  const fits = room > 0 && (await usualLayout.sections([open], true)).height <= room;
+  return stack([above, await layout.sections([fits ? open : volumes], true), below], pieceGap);
 }
 
 /** In a run, what is affected comes first, and the rest is folded. */

@@ -2,7 +2,6 @@
 
 import { machineOfWorkload } from '../../../model/applications';
 import { isVirtualMachine, type Application, type Disk, type Group } from '../../../model/elements';
-import { isPool } from '../../../model/pools';
 import { dependencyKeys } from '../../../model/values';
 import { concatenated, distinct, groupBy, ofEach, present } from '../../../util/arrays';
 import { memoize } from '../../../util/memoize';
@@ -14,6 +13,7 @@ import { elementOfRole } from './graph';
 import { leavesOf, type DependencyElement, type DependencyNeed } from './needs';
 
 type Elements = readonly DependencyElement[];
+type UsersOfVolumes = ReadonlyMap<DependencyElement | undefined, Elements>;
 
 export interface Piece {
   /** The application, cluster, role or volume that the piece is about; undefined if it is the whole design. */
@@ -25,8 +25,10 @@ export interface Piece {
 /** The line behind which a section is folded. */
 export interface SectionFold {
   readonly toggle: { readonly id: string; readonly unfolded: boolean };
-  /** The roles that no other section has. */
+  /** What the line hides. */
   readonly roles: Elements;
+  /** These keep their cards below it. */
+  readonly volumes: Elements;
 }
 
 export interface PieceSection {
@@ -45,7 +47,6 @@ export interface PieceSection {
 
 /** What the base and the legend usually take, in px. */
 export const heightBelowPieces = 130;
-const maxInSummary = 12;
 /** More frames or volumes are single cards until they are selected. */
 const maxOpen = 24;
 /** The same for applications, and for guest and NLB clusters. */
@@ -143,9 +144,6 @@ function rolePiece(group: Group, input: DependencyInput, isAlone = false): Piece
 function pieceOf(subject: DependencyElement, input: DependencyInput): Piece {
   const { graph } = input;
   if (subject.kind === 'group') return rolePiece(subject, input);
-  const users = graph.volumes.get(subject);
-  if (users)
-    return pieceWith(subject, [...notableWorkloads(users, input), ...users, subject], (one) => graph.needsOf(one));
   return pieceWith(subject, [subject, ...membersOf(subject, input)], (one) =>
     one === subject ? graph.needsOf(one) : needsOfCard(one, input),
   );
@@ -195,43 +193,64 @@ function applicationSection(all: readonly Application[], input: DependencyInput,
   return { ...others, title: others.isFolded ? titles.applications : '', pieces: [], applications };
 }
 
-/** Folds the volumes of a design with applications. They unfold to show a selected or found element. */
-function withVolumesFold(section: PieceSection, others: readonly PieceSection[], input: DependencyInput): PieceSection {
-  const { cluster, graph, options, pinnedElements } = input;
-  if (cluster.applications.all.length === 0 || input.isComplete || options.isImage === true) return section;
-  const id = ids.volumes;
-  const roles = notIn(others, concatenated(...graph.volumes.values()), input);
-  const pinned = notIn(others, [...pinnedElements], input);
-  const unfolded = input.unfolded.has(id) || notIn([section], pinned, input).length < pinned.length;
-  return { ...section, fold: { toggle: { id, unfolded }, roles } };
+/** Groups virtual machines by their only volume. One with several has a card with tags instead, so that it is drawn once. */
+function byOnlyVolume(machines: Elements, { graph }: DependencyInput): UsersOfVolumes {
+  return groupBy(machines, (machine) => {
+    const volumes = leavesOf(graph.needsOf(machine)).filter((need) => graph.volumes.has(need));
+    return volumes.length === 1 ? volumes[0] : undefined;
+  });
 }
 
-/**
- * Returns the volumes that one failure can lose, unless they are many. For a volume with a replica, these are its storages.
- * A pool has no such part.
- */
-export function summarizedStorage({ graph, source }: DependencyInput): Elements {
-  const failingPartsOf = (volume: DependencyElement): Elements => {
-    if (volume.kind !== 'disk') return [];
-    const storages = leavesOf(graph.needsOf(volume));
-    const unpooled = storages.filter((storage) => storage.kind === 'storage' && !isPool(storage));
-    return volume.replica || unpooled.length < storages.length ? unpooled : [volume];
-  };
-  const parts = source.run ? [] : distinct([...graph.volumes.keys()].flatMap(failingPartsOf));
-  return parts.length <= maxInSummary ? parts : [];
+/** Draws each volume below its `users`. */
+function volumeSection(
+  volumes: Elements,
+  users: UsersOfVolumes,
+  isOpen: boolean,
+  input: DependencyInput,
+  first?: DependencyElement,
+): PieceSection {
+  if (!volumes.some((volume) => users.has(volume))) return cardSection(titles.volumes, volumes);
+  const { opened, ...others } = openSubjects(volumes, isOpen, input, first);
+  const pieces = opened.map((volume) => {
+    const own = users.get(volume) ?? [];
+    return pieceWith(volume, [...notableWorkloads(own, input), ...own, volume], (user) => input.graph.needsOf(user));
+  });
+  return { ...others, title: titles.volumes, pieces };
+}
+
+/** Folds the roles above the volumes of a design with applications. They unfold to show a selected or found one. */
+function withVolumesFold(
+  section: PieceSection,
+  volumes: Elements,
+  users: UsersOfVolumes,
+  input: DependencyInput,
+): PieceSection {
+  const { cluster, graph, options, pinnedElements } = input;
+  const roles = ofEach(volumes, (volume) => users.get(volume) ?? []);
+  const hasApplications = cluster.applications.all.length > 0;
+  if (!hasApplications || roles.length === 0 || input.isComplete || options.isImage === true) return section;
+  const pinned = [...pinnedElements].filter((element) => !graph.volumes.has(element));
+  const unfolded = input.unfolded.has(ids.volumes) || pinned.some((element) => isInSection(element, section));
+  return { ...section, fold: { toggle: { id: ids.volumes, unfolded }, roles, volumes } };
+}
+
+function isInSection(element: DependencyElement, { pieces }: PieceSection): boolean {
+  return pieces.some(({ needs }) => needs.has(element));
 }
 
 function cardSection(title: string, cards: Elements): PieceSection {
   return { title, cards, isFolded: false, pieces: [] };
 }
 
-/** Returns those of some elements that have no card in the sections or the base. */
-function notIn(sections: readonly PieceSection[], elements: Elements, { graph, base }: DependencyInput): Elements {
+/** Returns those of some elements that have no card in the sections, or in or below the base. */
+function notIn(sections: readonly PieceSection[], elements: Elements, input: DependencyInput): Elements {
+  const { graph, base } = input;
   const missing = new Set(elements);
   const pieces = sections.flatMap((section) => section.pieces);
   const applications = sections.flatMap((section) => section.applications ?? []);
   const drawn = [
     base,
+    neededByBase(input),
     applications,
     ...applications.map((application) => leavesOf(graph.needsOf(application))),
     ...sections.map(({ cards }) => cards),
@@ -254,6 +273,22 @@ function infrastructureOf(elements: Elements, { graph }: DependencyInput): Eleme
   return [...found].filter((element) => element.kind !== 'disk' || graph.volumes.has(element));
 }
 
+/** Returns the alternatives that are drawn below the base, such as the two networks of its storage. */
+export function neededByBase(input: DependencyInput): Elements {
+  const { graph, base } = input;
+  return infrastructureOf([...base], input).filter((element) => !base.has(element) && !graph.volumes.has(element));
+}
+
+/** Sorts cards into sections, so that a disk is above its storage, and that above its networks. */
+function infrastructureSections(elements: Elements): readonly PieceSection[] {
+  const byTitle = groupBy(elements, ({ kind }) => {
+    if (kind === 'disk' || kind === 'root') return titles.disks;
+    return kind === 'storage' ? titles.storages : titles.infrastructure;
+  });
+  const inOrder = [titles.disks, titles.storages, titles.infrastructure];
+  return inOrder.map((title) => cardSection(title, byTitle.get(title) ?? []));
+}
+
 /** Adds cards for some elements, and for those outside any role that are selected, have an error or fail. */
 function withInfrastructure(
   sections: readonly PieceSection[],
@@ -271,11 +306,11 @@ function withInfrastructure(
   const hasError = (disk: Disk): boolean => findings.get(ids.disk(disk.name))?.severity === 'error';
   const unused = cluster.disks.all.filter(run ? hasFailed : hasError).filter((disk) => !graph.groupOf(disk));
   const pinned = [...pinnedElements].filter((element) => !graph.groupOf(element));
-  return [...sections, cardSection('Infrastructure', notIn(sections, [...elements, ...unused, ...pinned], input))];
+  return [...sections, ...infrastructureSections(notIn(sections, [...elements, ...unused, ...pinned], input))];
 }
 
 /** Returns the roles that are drawn as frames, and those that are one card. */
-function splitRoles(
+export function splitRoles(
   roles: Elements,
   input: DependencyInput,
 ): { readonly frames: Elements; readonly machines: Elements } {
@@ -286,9 +321,13 @@ function splitRoles(
 const titles = {
   applications: 'Applications',
   clusters: 'Guest and NLB clusters',
+  guestFrames: 'Roles of guest clusters',
   frames: 'Roles',
   volumes: 'Volumes',
   machines: 'Virtual machines',
+  disks: 'Disks and shares',
+  storages: 'Storage',
+  infrastructure: 'Infrastructure',
 };
 
 /** Alike roles are cards, above the frame of the first or selected one. All keep their cards, so a click moves none. */
@@ -298,39 +337,41 @@ function alikeSection(roles: Elements, input: DependencyInput): PieceSection {
 }
 
 /** The frames of some roles. */
-function frameSections(frames: Elements, drawn: ReadonlySet<Piece['subject']>, input: DependencyInput): PieceSection[] {
+function frameSections(title: string, frames: Elements, drawn: ReadonlySet<Piece['subject']>, input: DependencyInput): PieceSection[] {
   const undrawn = frames.filter((role) => !drawn.has(role));
   const alike = input.isComplete || frames.length > maxOpen ? [] : alikeFrames(undrawn, input);
   const inSets = new Set(alike.flat());
   const others = undrawn.filter((role) => !inSets.has(role));
   return [
-    sectionOf(titles.frames, others, frames.length <= maxOpen, input),
+    sectionOf(title, others, frames.length <= maxOpen, input),
     ...alike.map((set) => alikeSection(set, input)),
   ];
 }
 
-/** Returns what appears below the graph of the whole design: the frames, and cards for what has no line. */
+/** Returns what appears above the graph of the whole design: the frames. */
+export function sectionsAbove(input: DependencyInput): readonly PieceSection[] {
+  const { frames } = splitRoles(concatenated(input.graph.guestRoles, input.graph.roles), input);
+  return frameSections(titles.frames, frames, new Set(), input);
+}
+
+/** Returns what appears below that graph: cards for what has no line. */
 export function sectionsBelow(whole: Piece, input: DependencyInput): readonly PieceSection[] {
   const { cluster, graph, pinnedElements } = input;
   const roles = concatenated(graph.roles, graph.guestRoles);
-  const { frames, machines } = splitRoles(roles, input);
-  const sections: PieceSection[] = [
-    { title: '', cards: [], isFolded: false, pieces: [whole] },
-    ...frameSections(frames, new Set(), input),
-  ];
+  const { machines } = splitRoles(roles, input);
+  const drawn = [...sectionsAbove(input), { title: '', cards: [], isFolded: false, pieces: [whole] }];
   const services = [...cluster.applications.all, ...machineClustersOf(cluster)];
   const others = [...services, ...machines, ...[...pinnedElements].filter(isMachineOrWorkload)];
-  sections.push(cardSection('Others', notIn(sections, others, input)));
+  const sections = [...drawn, cardSection('Others', notIn(drawn, others, input))];
   const infrastructure = infrastructureOf([...roles, ...services, ...graph.volumes.keys()], input);
-  return withInfrastructure(sections, [...graph.volumes.keys(), ...infrastructure], input).slice(1);
+  return withInfrastructure(sections, [...graph.volumes.keys(), ...infrastructure], input).slice(drawn.length);
 }
 
-/** Returns the whole design, without the subjects that are drawn in the `earlier` sections. */
+/** Returns the whole design, without what the `earlier` sections have. Each section only needs those after it. */
 export function designSections(input: DependencyInput, earlier: readonly PieceSection[] = []): readonly PieceSection[] {
   const { cluster, graph } = input;
   const roles = concatenated(graph.roles, graph.guestRoles);
-  const { frames, machines } = splitRoles(roles, input);
-  const volumes = [...graph.volumes.keys()];
+  const { frames, machines } = splitRoles(graph.roles, input);
   const drawn = new Set(
     earlier.flatMap(({ cards, pieces, applications = [] }) => [
       ...cards,
@@ -338,31 +379,32 @@ export function designSections(input: DependencyInput, earlier: readonly PieceSe
       ...pieces.map(({ subject }) => subject),
     ]),
   );
-  const section = (title: string, all: Elements, limit: number): PieceSection =>
-    sectionOf(
-      title,
-      all.filter((subject) => !drawn.has(subject)),
-      all.length <= limit,
-      input,
-    );
+  const undrawn = <T extends DependencyElement>(all: readonly T[]): T[] => all.filter((subject) => !drawn.has(subject));
   const clusters = machineClustersOf(cluster);
-  const sections = [
-    applicationSection(
-      cluster.applications.all.filter((application) => !drawn.has(application)),
-      input,
-    ),
-    section(titles.clusters, clusters, maxOpenWithMembers),
-    ...frameSections(frames, drawn, input),
+  const guests = splitRoles(graph.guestRoles, input);
+  const upper = [
+    ...earlier,
+    applicationSection(undrawn(cluster.applications.all), input),
+    ...frameSections(titles.guestFrames, guests.frames, drawn, input),
+    sectionOf(titles.clusters, undrawn(clusters), clusters.length <= maxOpenWithMembers, input),
+    ...frameSections(titles.frames, frames, drawn, input),
   ];
-  sections.push(withVolumesFold(section(titles.volumes, volumes, maxOpen), [...earlier, ...sections], input));
-  const pinned = [...input.pinnedElements];
-  const withoutVolume = machines.filter(
-    (machine) => !leavesOf(graph.needsOf(machine)).some((need) => graph.volumes.has(need)),
-  );
-  const others = [...notableWorkloads(withoutVolume, input), ...withoutVolume, ...pinned.filter(isMachineOrWorkload)];
-  sections.push(cardSection(titles.machines, notIn([...earlier, ...sections], others, input)));
-  const infrastructure = infrastructureOf([...roles, ...clusters, ...volumes], input);
-  return withInfrastructure([...earlier, ...sections], infrastructure, input).slice(earlier.length);
+  const allMachines = concatenated(machines, guests.machines);
+  const users = byOnlyVolume(notIn(upper, allMachines, input), input);
+  const volumes = undrawn([...graph.volumes.keys()]);
+  const open = volumeSection(volumes, users, graph.volumes.size <= maxOpen, input);
+  const others = [
+    ...notableWorkloads(allMachines, input),
+    ...(users.get(undefined) ?? []),
+    ...[...input.pinnedElements].filter(isMachineOrWorkload),
+  ];
+  const sections = [
+    ...upper,
+    cardSection(titles.machines, notIn([...upper, open], others, input)),
+    withVolumesFold(open, volumes, users, input),
+  ];
+  const infrastructure = infrastructureOf([...roles, ...clusters, ...graph.volumes.keys()], input);
+  return withInfrastructure(sections, infrastructure, input).slice(earlier.length);
 }
 
 function isMachineOrWorkload({ kind }: DependencyElement): boolean {
@@ -393,16 +435,21 @@ export function runSections(input: DependencyInput): readonly PieceSection[] {
     (application) => isShown(application) || membersOf(application, input).some(isAffected),
   );
   const applications = touched.length <= maxOpenWithMembers ? touched : interrupted;
-  const sections = [
+  const upper = [
     section(titles.clusters, machineClustersOf(cluster).filter(isShown)),
     section(titles.frames, frames),
-    section(titles.volumes, volumes),
   ];
-  sections.push(
-    cardSection(titles.machines, notIn(sections, [...notableWorkloads(machines, input), ...machines], input)),
-  );
-  // A row does not say where its member runs, so it does not replace a card.
-  sections.unshift(applicationSection(applications, input, applications[0]));
+  const allUsers = distinct(concatenated(...volumes.map((volume) => graph.volumes.get(volume) ?? [])));
+  const users = byOnlyVolume(notIn(upper, splitRoles(allUsers, input).machines, input), input);
+  const lower = volumeSection(volumes, users, volumes.length <= maxOpened, input, volumes[0]);
+  // A row of an application does not say where its member runs, so it does not replace a card.
+  const cards = notIn([...upper, lower], [...notableWorkloads(machines, input), ...machines], input);
+  const sections = [
+    applicationSection(applications, input, applications[0]),
+    ...upper,
+    cardSection(titles.machines, cards),
+    lower,
+  ];
   return withInfrastructure(
     sections,
     [...cluster.storages.all, ...cluster.networks.all, ...cluster.servers.all].filter(isShown),
@@ -467,7 +514,7 @@ export function aloneSections(
   const sections = [
     own,
     below,
-    cardSection('Infrastructure', notIn([own, below], infrastructure, input)),
+    ...infrastructureSections(notIn([own, below], infrastructure, input)),
     cardSection('Member of', users),
   ];
   return [...sections, cardSection('Selected', notIn(sections, present(input.selectedElement), input))];

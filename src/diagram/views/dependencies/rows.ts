@@ -130,11 +130,6 @@ function leadsToReplica({ user, gates, need }: PieceNeed): boolean {
   return user.kind === 'disk' && gates.length === 0 && need.kind === 'storage' && need.key === user.replica?.key;
 }
 
-/** The card that is referred to keeps the id of the element. */
-function asReference(card: TaggedCard): TaggedCard {
-  return { ...card, id: `reference:${card.id}`, isReference: true };
-}
-
 function isRole({ kind }: DependencyElement): boolean {
   return kind === 'virtual_machine' || kind === 'group';
 }
@@ -177,10 +172,10 @@ export class DependencyRows {
     return this.input.preview ? cards.map(dimmed) : cards;
   }
 
-  /** Returns one of `count` cards that repeat elements without their tags. */
-  summary(element: DependencyElement, count: number): TaggedCard {
-    const own = withLossWidth(dependencyCard(element, this.input), this.#lossWidth(Math.min(maxCardsAcross, count)));
-    return this.#withTags(asReference(own), undefined, []);
+  /** Returns the title of the frame with the tags that the virtual machines of applications have in common. */
+  commonFrame(needs: readonly DependencyNeed[]): TaggedCard {
+    const title = { id: 'common', kind: 'lane', name: 'All these VMs need' } as const;
+    return { ...this.#withTags(title, undefined, needs), style: 'frame' };
   }
 
   /** Returns the title of a frame, with tags for what the role needs as a whole. */
@@ -202,18 +197,20 @@ export class DependencyRows {
     return { ...heading, usualDetail: tier };
   }
 
-  /** Returns the row of a member in that graph. */
-  member(element: DependencyElement): TaggedCard {
+  /** Returns the row of a member in that graph. A member with a piece or frame leaves its needs to that. */
+  member(element: DependencyElement, commonNeeds: readonly DependencyNeed[]): TaggedCard {
     const { input } = this;
-    const card = this.#withTags(dependencyCard(element, input), element, needsOfCard(element, input));
-    if (element.kind === 'absent') return { ...card, state: 'failed' };
-    return { ...card, isReference: hasMembers(element) || frameOf(element, input) !== undefined };
+    const isReference = hasMembers(element) || frameOf(element, input) !== undefined;
+    const isShown = (need: DependencyNeed): boolean =>
+      isReference || (element.kind === 'virtual_machine' && commonNeeds.includes(need));
+    const card = this.#withTags(dependencyCard(element, input), element, needsOfCard(element, input), isShown);
+    return element.kind === 'absent' ? { ...card, state: 'failed' } : { ...card, isReference };
   }
 
   /** Returns the line that unfolds a section. It says what a preview does to the roles that are only drawn there. */
   sectionLine(title: string, { toggle, roles }: SectionFold): Card {
     const { graph, preview } = this.input;
-    const members = this.#membersOf([...graph.volumes.keys(), ...roles]);
+    const members = this.#membersOf(roles);
     const line: Card = { id: toggle.id, kind: 'lane', name: title, style: 'plain', bold: true, toggle, members };
     if (toggle.unfolded || roles.length === 0) return line;
     const effect = preview && mergeEffects(roles.map((role) => preview.effects.get(graph.idOf(role))));
@@ -247,8 +244,6 @@ export class DependencyRows {
     const scope = piece.subject ? this.input.graph.idOf(piece.subject) : '';
     const isDimmed = this.#isUnaffected(piece);
     return {
-      // Among the resources that a service needs, one that it does not need would look like them.
-      hasSourcesFirst: piece.subject?.kind === 'group',
       keepsOrder: form !== undefined,
       nodes: nodes.map((node, index) =>
         node.kind === 'box' ? this.#box(node, piece, scope, isDimmed, form) : gateCard(`gate:${scope}/${index}`, node),
@@ -292,11 +287,14 @@ export class DependencyRows {
 
   #box({ elements, enough }: SiblingBox, piece: Piece, scope: string, isDimmed: boolean, form?: WholeForm): CardBox {
     const { graph } = this.input;
-    const isList = piece.subject ? graph.volumes.has(piece.subject) : elements.every(isRole);
-    const rows = this.#fold(`${scope}/${graph.idOf(elements[0])}`, elements, maxRows, isList, (element) => {
+    const users = piece.subject && graph.volumes.get(piece.subject);
+    const isList = piece.subject ? users !== undefined : elements.every(isRole);
+    const cardOf = (element: DependencyElement): TaggedCard => {
       const card = this.#cardIn(piece, element, (need) => isInPiece(need, piece));
       return form ? this.#inForm(card, element, elements.length > 1, form) : card;
-    });
+    };
+    const isRest = users !== undefined && elements.length < users.length;
+    const rows = this.#fold(`${scope}/${graph.idOf(elements[0])}`, elements, maxRows, isList, cardOf, isRest);
     const heading = enough === 1 ? 'OR: one is enough' : `${enough ?? ''} of ${elements.length} are enough`;
     return {
       rows: isDimmed ? rows.map(dimmed) : rows,
@@ -315,15 +313,14 @@ export class DependencyRows {
     const own = element.kind === 'disk' ? input.graph.needsOf(element) : (needs.get(element) ?? []);
     if (subject?.kind === 'group') {
       const card = isResource(element) ? resourceCard(element, input) : dependencyCard(element, input);
-      return this.#withTags(withLossWidth(card, lossCardWidths.min), undefined, own, isShown);
+      return this.#withTags(withLossWidth(card, lossCardWidths.inFrame), undefined, own, isShown);
     }
     const hasOwnPiece = hasMembers(element)
       ? subject !== undefined && own.length === 0
       : frameOf(element, input) !== undefined;
     const isReference = element !== subject && hasOwnPiece;
-    const card = dependencyCard(element, input);
     return {
-      ...this.#withTags(isReference && subject === undefined ? asReference(card) : card, element, own, isShown),
+      ...this.#withTags(dependencyCard(element, input), element, own, isShown),
       isReference,
       bold: element === subject,
     };
@@ -341,7 +338,11 @@ export class DependencyRows {
     const earlier = distinct(group?.values.starts_after?.flatMap(({ key }) => findGroup(cluster, key) ?? []) ?? []).map(
       elementOfRole,
     );
-    const tagged = needs.filter((need) => isShown?.(need) !== true && (need.kind === 'some' || !base.has(need)));
+    // The base does not say which of several storages has a disk.
+    const isOneOfSeveral = ({ kind }: DependencyNeed): boolean => kind === 'storage' && cluster.storages.all.length > 1;
+    const isLeftToBase = (need: DependencyNeed): boolean =>
+      need.kind !== 'some' && base.has(need) && !isOneOfSeveral(need);
+    const tagged = needs.filter((need) => isShown?.(need) !== true && !isLeftToBase(need));
     const emphasis = this.#emphasisOf(card.element ?? card.id, card.lossLine?.id ?? card.id);
     const tags = [
       ...tagged.map((need) => tagParts(need, card.style === 'frame' ? 'needs ' : '')),
@@ -409,15 +410,17 @@ export class DependencyRows {
     return hidden.length > 1 ? { ...paging, shown, hidden } : { ...paging, shown: [...shown, ...hidden], hidden: [] };
   }
 
+  /** `isRest`: further elements of their kind are drawn elsewhere. */
   #fold(
     scope: string,
     elements: Elements,
     limit: number,
     isList: boolean,
     cardOf: (element: DependencyElement) => TaggedCard,
+    isRest = false,
   ): readonly TaggedCard[] {
     const { shown, hidden, nextPageId, links } = this.folding(scope, elements, limit, isList);
-    const counts = hidden.length > 0 ? [this.countCard(nextPageId, hidden, shown.length > 0, isList)] : [];
+    const counts = hidden.length > 0 ? [this.countCard(nextPageId, hidden, isRest || shown.length > 0, isList)] : [];
     return [...shown.map(cardOf), ...counts, ...links];
   }
 

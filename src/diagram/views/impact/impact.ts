@@ -43,7 +43,6 @@ function boxGraphOf({ boxes, boxWidth = Infinity }: Choice, options: RowOptions)
     arrows: boxes.flatMap(({ causes }, from) =>
       Array.from(causes, (cause) => ({ from, to: boxes.indexOf(cause), style: 'enforced' as const })),
     ),
-    hasSourcesFirst: false,
   };
 }
 
