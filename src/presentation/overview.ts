@@ -6,7 +6,12 @@ import { failureQuestions } from '../analysis/questions/survival';
 import { targetQuestions } from '../analysis/questions/targets';
 import { isAcceptedPoint } from '../analysis/rules/design/single-point-of-failure';
 import { targetsOfDesign } from '../analysis/targets/misses';
-import { designFailures, leftOutFailures, type DesignFailures, type SingleFault } from '../analysis/tolerance/single-faults';
+import {
+  designFailures,
+  leftOutFailures,
+  type DesignFailures,
+  type SingleFault,
+} from '../analysis/tolerance/single-faults';
 import { ids } from '../diagram/ids';
 import type { Losses } from '../diagram/views/losses';
 import type { Design } from '../model/design';

@@ -89,7 +89,7 @@ describe('the graph of applications', () => {
 
   it.each([
     ['Logon', [], 1, 'All other applications need Logon'],
-    ['Logon or (VM2 and VM3)', ['one of', 'Logon', 'all of', 'VM2', 'CSV1', 'VM3', 'CSV1'], 0, 'All 20 roles need'],
+    ['Logon or (VM2 and VM3)', ['one of', 'Logon', 'all of', 'VM2', 'VM3'], 0, 'All 20 roles need'],
   ])('draws the need “%s” as the rows %j and %i solid lines', async (needs, rows, solid, lead) => {
     const text = `${clusterWith({ nodes: 2, machines: 20, volumes: 1 })}
 application Logon { needs = VM1 }
@@ -111,12 +111,12 @@ application Till { needs = Shop }`;
     [{}, false],
     [{ selected: 'resource:WEB1' }, false],
     [{ unfolded: ['volumes'] }, true],
-    [{ selected: 'disk:CSV2' }, true],
+    [{ selected: 'disk:CSV2' }, false],
     [{ search: 'ERP' }, true],
     [{ isImage: true }, true],
-  ])('is followed with %j by the volumes: %s', async (options, areDrawn) => {
+  ])('is followed with %j by the other roles on the volumes: %s', async (options, areDrawn) => {
     const { shapes } = await diagramOf(shop, { view, ...options });
-    expect(shapes.some(({ id }) => id === 'disk:CSV1')).toBe(areDrawn);
+    expect(shapes.some(({ id }) => id === 'resource:ERP')).toBe(areDrawn);
   });
 });
 

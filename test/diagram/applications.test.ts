@@ -22,7 +22,7 @@ describe('applications in the Dependencies view', () => {
   it.each([
     [
       { unfolded: ['volumes'] },
-      '22 more VMs, 31 VMs, APP, Accounts, CSV1, CSV2, CSV3, DB, Desktops, Ledger, NAS, RDS1, RDS2, RDS3, RDS4, RDS5, RDS6, RDS7, RDS8, Shop, WEB1, WEB2',
+      '22 more VMs, APP, Accounts, CSV1, CSV2, CSV3, DB, Desktops, ERP, Ledger, NAS, RDS1, RDS2, RDS3, RDS4, RDS5, RDS6, RDS7, RDS8, Shop, WEB1, WEB2',
     ],
     [
       { selected: 'workload:Ledger' },
@@ -81,8 +81,9 @@ describe('the Dependencies view in a run', () => {
 
 describe('a merged card', () => {
   it.each(['overview', 'dependencies'] as const)('in %s names or counts each member once', async (name) => {
-    const cards = (await diagramOf(shop, { view: name, width: 460, unfolded: ['volumes'] })).shapes.filter(
-      ({ id, kind, toggle }) => toggle && kind === 'virtual_machine' && !id.startsWith('merged:application:'),
+    const text = shop.replace(/application Desktops .*/, '');
+    const cards = (await diagramOf(text, { view: name, width: 460, unfolded: ['volumes'] })).shapes.filter(
+      ({ kind, toggle }) => toggle && kind === 'virtual_machine',
     );
     expect(cards).not.toEqual([]);
     for (const { name: title, accessibleName } of cards) {

@@ -32,8 +32,7 @@ function storagesWithLines(diagram: Diagram): readonly string[] {
 describe('the whole design as one graph', () => {
   it.each([
     ['sixteen-hosts', 540, ['SAN-A', 'SAN-B']],
-    ['sixteen-hosts', 460, ['SAN-A', 'SAN-B']],
-    ['sixteen-hosts', 300, []],
+    ['sixteen-hosts', 460, []],
     ['hyper-converged', 540, ['Pool']],
     ['two-nodes-2008', 540, []],
   ])('of %s in %i px has lines to %j', async (name, width, storages) => {
@@ -86,9 +85,9 @@ describe('what a failure stops', () => {
     [lab, 'disk:CSV1', 'CSV1 | if lost: Shop, 2 VMs'],
     [sixteen, 'storage:SAN-A', 'SAN-A | if lost: 8 VMs'],
     [sixteen, 'network:Campus', 'Campus | if lost: all 16 VMs'],
-    [exampleText('hyper-converged'), 'disk:Volume 1', 'Volume 1 | 6 TB'],
+    [exampleText('hyper-converged'), 'disk:Volume 1', 'Volume 1 | if lost: 2 VMs'],
     [exampleText('two-nodes-2008'), 'resource:LUN1', 'LUN1 | Disk F: | if lost: VM1'],
-    [shop, 'reference:disk:CSV2', 'CSV2 | if lost: Shop, 2 VMs'],
+    [shop, 'disk:CSV2', 'CSV2 | if lost: Shop, 2 VMs'],
   ])('is on the card, case %#', async (text, id, words) => {
     expect(textOf(await draw(sourceWithLosses(text), { view }), id)).toBe(words);
   });
@@ -113,6 +112,6 @@ describe('a design in pieces', () => {
   ])('in a panel of %i px has its volumes folded: %s', async (height, isFolded) => {
     const { shapes } = await diagramOf(shop, { view, height });
     const ids = new Set(shapes.map(({ id }) => id));
-    expect([ids.has('volumes'), ids.has('disk:CSV1')]).toEqual([isFolded, !isFolded]);
+    expect([ids.has('volumes'), ids.has('resource:ERP'), ids.has('disk:CSV1')]).toEqual([isFolded, !isFolded, true]);
   });
 });

@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
+import { clusterOf } from '../support/design';
+import { dependencyProblems } from './dependency-problems';
 import { clusterWith } from './designs';
 import { contentOf, diagramAfter, diagramOf, draw, shapeOf, sourceOf, stepsOf } from './draw';
 import { arrowsIn, formatNeed, needsReader } from './drawn-needs';
 import { fitProblems } from './fit';
-import { exampleText } from './examples';
+import { examples, exampleText } from './examples';
 import { twoNodes } from './two-nodes-2008';
 
 const view = 'dependencies';
@@ -32,6 +34,9 @@ const withName = (expression: string): string => twoSubnets.replace('IP1 or IP2'
 const onShare = `node A\nserver NAS\ngroup V { virtual_machine V { vhd "\\\\NAS\\VMs\\v.vhdx" } }`;
 const mounted = `${twoSubnets.replace('physical_disk Data', '$&  physical_disk Logs')}
 disk Logs { storage = SAN  volume "S:/Logs" }`;
+const twoArrays = `${twoSubnets.replace('physical_disk Data', '$&  physical_disk Backup').replace(/group APP.*/, '')}
+storage Vault
+disk Backup { storage = Vault  volume "B:" }`;
 const luns = (machines: number): string => clusterWith({ nodes: 2, machines, volumes: 0 });
 
 function framesOf({ shapes }: Diagram): readonly string[] {
@@ -53,13 +58,13 @@ describe('the Dependencies view', () => {
     [withName('Engine'), {}, 'resource:Name', 'Engine', ''],
     [withName('IP1 or Nope'), {}, 'resource:Name', 'IP1 or Nope', ''],
     [twoSubnets.replace('= 2GB', '= 2GB  depends_on = Nope'), {}, 'absent:Nope/app', '', ''],
-    [`${twoSubnets}\napplication Shop { needs = SQL }`, {}, 'reference:group:SQL', 'Data', 'East or West'],
+    [twoArrays, {}, 'resource:Data', '', 'SAN'],
+    [twoArrays, {}, 'resource:Backup', '', 'Vault'],
     [guests, {}, 'nlb_cluster:Web farm', '2 of WEB-1, WEB-2, WEB-3', ''],
     [exampleText('storage-replica'), {}, 'disk:CSV1', 'NorthSAN or SouthSAN', ''],
     [exampleText('two-switches'), {}, 'storage:Array', '', 'iSCSI-A or iSCSI-B'],
     [exampleText('gpu-and-tpm'), {}, 'resource:CAD', 'CSV1', 'GPU'],
     [onShare, {}, 'root:\\\\NAS\\VMs', 'NAS', ''],
-    [`${withName('Engine')}\napplication Shop { needs = SQL }`, {}, 'reference:group:SQL', 'Data', 'East and West'],
     [mounted, {}, 'resource:Logs', 'Data', 'SAN'],
     [luns(25), {}, 'group:VM2', '', 'LUN2'],
   ])('draws needs as lines and tags, case %#', async (text, options, id, lines, tags) => {
@@ -89,6 +94,24 @@ describe('the Dependencies view', () => {
     [exampleText('sql-two-sites'), 'resource:IP-Leeds', 'not in use'],
   ])('describes an element, case %#', async (text, id, words) => {
     expect(shapeOf(await diagramOf(text, { view }), id).accessibleName).toContain(words);
+  });
+
+  it.each([
+    [twoSubnets, 'needs Data and (East or West)'],
+    [withName('Engine'), 'needs Data, East and West'],
+  ])('describes a role by what its resources need, case %#', async (text, words) => {
+    const { shapes } = await diagramOf(`${text}\napplication Shop { needs = SQL }`, { view });
+    expect(shapes.find(({ name, isReference }) => name === 'SQL' && isReference)?.accessibleName).toContain(words);
+  });
+
+  it('has a disk that nothing depends on in the lowest row of its role', async () => {
+    const diagram = await diagramOf(twoArrays, { view });
+    expect(shapeOf(diagram, 'resource:Backup').y).toBeGreaterThan(shapeOf(diagram, 'resource:Name').y);
+  });
+
+  it.each(examples)('has each element of %s once, above what it needs', { tags: 'slow' }, async (name) => {
+    const text = exampleText(name);
+    expect(dependencyProblems(await diagramOf(text, { view }), clusterOf(text))).toEqual([]);
   });
 
   it('draws a dependency that is missing', async () => {

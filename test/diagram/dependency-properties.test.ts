@@ -3,8 +3,10 @@ import { describe, expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
 import { distinct } from '../../src/util/arrays';
 import { anyDesign } from '../analysis/any-design';
+import { clusterOf } from '../support/design';
+import { dependencyProblems } from './dependency-problems';
 import { contains, diagramOf, draw, shapeOf, stepsOf } from './draw';
-import { all, formatNeed, isMet, isTag, namesIn, needsReader, type NamedNeed } from './drawn-needs';
+import { all, formatNeed, isMemberRow, isMet, isTag, namesIn, needsReader, type NamedNeed } from './drawn-needs';
 import { fitProblems } from './fit';
 
 const view = 'dependencies';
@@ -114,12 +116,15 @@ describe('the Dependencies view of a random design', () => {
           const diagram = await diagramOf(text, { view, width, show, isImage: true });
           const [read, base] = [needsReader(diagram), baseOf(diagram)];
           const ownCards = diagram.shapes.filter((shape) => shape.isReference !== true);
+          const common = diagram.shapes.filter(({ id }) => id === 'common').map((frame) => read(frame).tags);
           for (const [name, written] of needs) {
-            const cards = ownCards.filter((shape) => shape.name === name).map(read);
+            const cards = ownCards.filter((shape) => shape.name === name);
             if (cards.length === 0 && diagram.show?.shown !== undefined) continue;
             expect(cards, name).not.toEqual([]);
-            for (const { lines, tags } of cards) {
-              const drawn = all([lines, tags]);
+            for (const card of cards) {
+              const { lines, tags } = read(card);
+              const isMachineRow = card.kind === 'virtual_machine' && isMemberRow(diagram, card);
+              const drawn = all([lines, tags, ...(isMachineRow ? common : [])]);
               expect(areEquivalent(drawn, written, base), `${name} needs ${formatNeed(drawn)}`).toBe(true);
             }
           }
@@ -137,6 +142,19 @@ describe('the Dependencies view of a random design', () => {
         },
       ),
       { numRuns: 120 },
+    );
+  });
+
+  it.each([
+    ['with any needs', designs.map(({ text }) => text)],
+    ['that can be simulated', anyDesign],
+  ])('%s has each element once, above what it needs, and each disk with its storage', async (_, texts) => {
+    await fc.assert(
+      fc.asyncProperty(texts, widths, fc.constantFrom(300, 2000), async (text, width, height) => {
+        const diagram = await diagramOf(text, { view, width, height });
+        expect(dependencyProblems(diagram, clusterOf(text))).toEqual([]);
+      }),
+      { numRuns: 60 },
     );
   });
 

@@ -1,7 +1,7 @@
 /** Draws designs the way the server does. */
 
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
-import { designFailures } from '../../src/analysis/tolerance/single-faults';
+import { designFailures, leftOutFailures } from '../../src/analysis/tolerance/single-faults';
 import { checkDesign } from '../../src/checks/check';
 import { inputOfActions } from '../../src/cli/commands/common';
 import type { Diagram, DiagramOptions, Shape, ViewName } from '../../src/diagram/diagram';
@@ -41,8 +41,9 @@ export function sourceOf(text: string): DiagramSource {
 /** The same with the outcomes of its single failures. */
 export function sourceWithLosses(text: string): DiagramSource {
   const source = sourceOf(text);
-  const faults = runToEnd(designFailures(new FailureSimulator(source.cluster)));
-  return { ...source, losses: lossesOfDesign(source.cluster, faults) };
+  const simulator = new FailureSimulator(source.cluster);
+  const faults = runToEnd(designFailures(simulator));
+  return { ...source, losses: lossesOfDesign(source.cluster, faults, runToEnd(leftOutFailures(simulator))) };
 }
 
 export function diagramOf(text: string, options: Options): Promise<Diagram> {

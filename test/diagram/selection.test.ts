@@ -59,9 +59,9 @@ function namesPainted(diagram: Diagram, isPainted: (card: Tree) => boolean): str
 
 describe('a selection', () => {
   it.each([
-    ['dependencies', 'disk:Log', 'Agent Engine SQL', '', 'SAN'],
-    ['dependencies', 'resource:Engine', '', 'Agent SQL', 'Data East IP1 IP2 Log Name SAN West'],
-    ['dependencies', 'resource:IP1', '', 'Agent Engine Name SQL', 'East'],
+    ['dependencies', 'disk:Log', 'Agent Engine SQL', 'Data IP1 Name', 'SAN'],
+    ['dependencies', 'resource:Engine', '', 'Agent Data IP1 Log Name SQL', 'East IP2 SAN West'],
+    ['dependencies', 'resource:IP1', '', 'Agent Data Engine Log Name SQL', 'East'],
     ['dependencies', 'resource:IP2', '', '', 'West'],
     ['dependencies', 'disk:CSV', 'Shop VM', '', 'SAN'],
     ['dependencies', 'resource:VM', '', 'Shop', 'CSV SAN'],
@@ -83,7 +83,7 @@ describe('a selection', () => {
   });
 
   it.each([
-    ['disk:Log', 'East West'],
+    ['disk:Log', 'CSV East Shop VM West'],
     ['application:Gone', ''],
   ])('of %s dims only what a simulated failure leaves alone: “%s”', async (selected, names) => {
     const diagram = await select(office, 'dependencies', selected);
@@ -96,7 +96,7 @@ describe('a selection', () => {
     ['dependencies', 'disk:Dump', 'Sales', 'fails: partially online', twoSubnets],
     ['dependencies', 'disk:Home', 'Guest', 'fails: partially online', withGuest],
     ['dependencies', 'disk:Home', 'Share', 'fails: stays down', withGuest],
-    ['dependencies', 'disk:CSV3', '31 VMs', 'fails: stay down', shop],
+    ['dependencies', 'disk:CSV3', '22 more VMs', 'fails: stay down', shop],
     ['overview', 'disk:CSV1', '40 VMs', 'stay down', clusterWith({ nodes: 2, machines: 80, volumes: 1 })],
     ['dependencies', 'application:Accounts', 'Desktops', 'fails: stays down', shop],
     ['overview', 'node:H1', 'CSV1', 'owner H2', shop],

@@ -4,18 +4,22 @@ import { designFailures } from '../../src/analysis/tolerance/single-faults';
 import { detailStyle } from '../../src/diagram/layout/card';
 import { textWidth } from '../../src/diagram/paint/text';
 import { minLossWidth, type Losses } from '../../src/diagram/views/losses';
+import { simulateSingleFaults } from '../../src/presentation/overview';
 import { outcomesByAction } from '../../src/presentation/tolerance/single-faults';
+import { faultChoices } from '../../src/server/features/simulation/faults';
 import { runToEnd } from '../../src/util/slices';
 import { clusterWith } from '../diagram/designs';
 import { sourceWithLosses } from '../diagram/draw';
 import { exampleText } from '../diagram/examples';
-import { clusterOf } from '../support/design';
+import { clusterOf, designOf } from '../support/design';
+import { twoSubnets } from '../support/two-subnets';
 
 function lossesIn(text: string): Losses {
   return sourceWithLosses(text).losses ?? { ofElement: new Map(), ofApplication: new Map() };
 }
 
 const withMail = `${exampleText('two-switches')}\napplication Post { needs = MAIL }`;
+const withSales = `${twoSubnets}\napplication Shop { needs = Engine }`;
 const withoutFiles = `cluster C { quorum { witness = "cloudwitness" } }
 node A { memory = 64GB }
 node B { memory = 64GB }
@@ -36,12 +40,14 @@ const tooManyDisks = `${clusterWith({ nodes: 4, machines: 501, volumes: 0 })}\na
 describe('what a card says about its failure', () => {
   it.each([
     [withMail, 'disk:CSV1', 'if lost: Post, 3 VMs'],
-    [withMail, 'switch:LAN1', 'if lost: interrupts Post, 1 VM'],
+    [withMail, 'switch:LAN1', 'if lost: Post, 1 VM for 5 min 41 s'],
     [withMail, 'switch:SAN1', 'if lost: no outage'],
     [withoutFiles, 'disk:CSV1', 'if lost: not tested'],
     [withAsyncReplica, 'storage:S1', 'if lost: may lose data'],
     [exampleText('guests'), 'storage:Guest iSCSI', 'if lost: Orders database'],
-    [exampleText('hyper-converged'), 'storage:Pool', undefined],
+    [exampleText('hyper-converged'), 'storage:Pool', 'if lost: all 6 VMs'],
+    [withSales, 'disk:Dump', 'if lost: Shop for 10.5 s'],
+    [withSales, 'disk:Scans', 'if lost: part of Files'],
   ])('is the outcome of that failure (%#)', (text, id, wording) => {
     expect(lossesIn(text).ofElement.get(id)?.wordings[0]).toBe(wording);
   });
@@ -92,3 +98,16 @@ it('the list of failures does not call a failure harmless while a role is down',
   expect(outcomes.filter(({ text }) => text.includes('No further outage'))).not.toEqual([]);
   expect(outcomes.filter(({ mark }) => mark === 'green')).toEqual([]);
 });
+
+it.each(['hyper-converged', 'storage-replica', 'two-switches'])(
+  'the list of failures of %s has an outcome for each disk, storage and network',
+  { tags: 'slow' },
+  (name) => {
+    const design = designOf(exampleText(name));
+    const { ofAction } = runToEnd(simulateSingleFaults(design)).outcomes;
+    const actions = faultChoices(design.cluster).map(({ action }) => action);
+    expect(actions.filter((action) => /^fail (disk|storage|network) /.test(action) && !ofAction.has(action))).toEqual(
+      [],
+    );
+  },
+);

@@ -54,7 +54,8 @@ describe('the rest of a partially online role', () => {
     const phases = describePhases(...runOf(text, 'at 0s fail disk Dump'));
     expect(phases[0]?.sentence).toContain('Sales stops in part.');
     expect(phases.at(-1)).toMatchObject({ sentence: `Disk Dump is unavailable. ${interruption}`.trim() });
-    expect(runToEnd(failureOutcome(clusterOf(text), ['disk:Dump']))?.effects.has('resource:Engine')).toBe(false);
+    const effects = runToEnd(failureOutcome(clusterOf(text), ['disk:Dump']))?.effects;
+    expect(effects?.get('resource:Engine')?.level).toBe(interruption === '' ? undefined : 'interrupted');
   });
 
   it.each([

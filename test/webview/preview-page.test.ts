@@ -68,7 +68,7 @@ describe.skipIf(!hasBrowser)('a preview (needs scripts/workbench)', () => {
     ['dependencies', 'resource:WEB1', 540],
     ['dependencies', 'resource:WEB1', 1400],
     ['dependencies', 'application:Shop', 465],
-    ['dependencies', 'reference:disk:CSV2', 465],
+    ['dependencies', 'disk:CSV2', 465],
     ['storage', 'node:H2', 540],
   ] as const)('in %s does not move %s in %d px', async (view, id, width) => {
     const page = await open(shop, { view, size: [width, 780] });

@@ -73,7 +73,12 @@ const rowGap = 3;
 const headingHeight = 18;
 
 /** The widths of a card with a loss line. */
-export const lossCardWidths = { min: lossIndent + minLossWidth + indent.right, inFrame: 144, usual: 160, withNames: 224 } as const;
+export const lossCardWidths = {
+  min: lossIndent + minLossWidth + indent.right,
+  inFrameWithNames: 144,
+  usual: 160,
+  withNames: 224,
+} as const;
 
 function detailWidth(text: string): number {
   return Math.ceil(textWidth(text, detailStyle));

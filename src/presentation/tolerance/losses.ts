@@ -4,7 +4,12 @@
  */
 
 import type { Loss } from '../../analysis/failures/losses';
-import { allDown, isAnyApplicationDown, lostApplications, type ApplicationEffect } from '../../analysis/failures/outcome';
+import {
+  allDown,
+  isAnyApplicationDown,
+  lostApplications,
+  type ApplicationEffect,
+} from '../../analysis/failures/outcome';
 import type { Fault } from '../../analysis/failures/faults';
 import { servicesOf, type Service } from '../../analysis/failures/services';
 import {
@@ -27,6 +32,7 @@ type Named = Pick<Service, 'name'>;
 
 /** A sentence counts further failures. */
 const maxNamedFaults = 6;
+const minute_ms = 60_000;
 
 function idOfFault({ kind, name, adapter, sites }: Fault): string {
   if (adapter) return ids.adapter(adapter.node, adapter.name);
@@ -66,17 +72,27 @@ function wordingsOfInterruption(result: SingleFault, total: number): readonly st
   const applications = interruptedApplications(result);
   const services = result.interrupted.map(({ service }) => service);
   const lengths_ms = [...applications, ...result.interrupted].map(({ outage_ms }) => outage_ms);
-  const time = formatRounded(lengths_ms.reduce((longest, length) => Math.max(longest, length), 0));
+  const longest_ms = lengths_ms.reduce((longest, length) => Math.max(longest, length), 0);
+  const time = formatRounded(longest_ms);
+  const unit_ms = longest_ms < minute_ms ? 1000 : minute_ms;
+  const shortTime = formatRounded(Math.ceil(longest_ms / unit_ms) * unit_ms);
   const isSame = lengths_ms.every((length) => formatRounded(length) === time);
   const names = namesOf(applications, services, total);
-  return [...names.map((text) => `${text} for ${isSame ? '' : 'up to '}${time}`), `${time} down`, time, 'interruption'];
+  return [
+    ...names.map((text) => `${text} for ${isSame ? '' : 'up to '}${time}`),
+    `${time} down`,
+    `${shortTime} down`,
+    time,
+    shortTime,
+  ];
 }
 
 /** Checks whether all that stays down are resources that no service needs, while an application is interrupted. */
 function onlyInterruptsApplications(result: SingleFault): boolean {
   const keepsServices = ({ parts }: Loss): boolean =>
     parts?.every(({ isPartial, lost }) => isPartial && lost.length === 0) === true;
-  const isAllRunning = result.unprotected.length === 0 && result.lost.every(keepsServices) && !isAnyApplicationDown(result);
+  const isAllRunning =
+    result.unprotected.length === 0 && result.lost.every(keepsServices) && !isAnyApplicationDown(result);
   return isAllRunning && !result.untested && interruptedApplications(result).length > 0;
 }
 

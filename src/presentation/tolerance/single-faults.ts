@@ -207,7 +207,11 @@ function gravestFirst(left: SingleFault, right: SingleFault): number {
 }
 
 /** Returns the outcome of each single fault, by the action that causes it. Those that are `leftOut` rank last. */
-export function outcomesByAction(cluster: Cluster, { results }: SingleFaults, leftOut: readonly SingleFault[] = []): ReadonlyMap<string, ChoiceOutcome> {
+export function outcomesByAction(
+  cluster: Cluster,
+  { results }: SingleFaults,
+  leftOut: readonly SingleFault[] = [],
+): ReadonlyMap<string, ChoiceOutcome> {
   const total = servicesOf(cluster).length;
   const witnessDisk = quorumSetup(cluster).disk;
   const outcomes = new Map<string, ChoiceOutcome>();

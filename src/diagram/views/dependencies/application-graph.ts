@@ -168,7 +168,9 @@ export class ApplicationGraph {
       const rest = distinct(leavesOf(parts.filter((part) => !isShown(part))));
       const own = shown.map((need, index): MemberRow => {
         const id = `${path}/${index}`;
-        return need.kind === 'some' ? { id, name: gateName(need), rows: rowsOf(need.of, id) } : this.rows.member(need, this.commonNeeds);
+        return need.kind === 'some'
+          ? { id, name: gateName(need), rows: rowsOf(need.of, id) }
+          : this.rows.member(need, this.commonNeeds);
       });
       return rest.length > 0 ? [...own, this.rows.countCard(folding.nextPageId, rest, own.length > 0, false)] : own;
     };

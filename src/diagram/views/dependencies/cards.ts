@@ -61,16 +61,19 @@ function diskUse(disk: Disk, group: Group | undefined): string | undefined {
   return letters.length > 0 ? ['Disk', ...letters].join(' ') : undefined;
 }
 
-/** The storage of a disk with a replica can change in a run, in which a card has to keep its size. */
-function diskFacts(disk: Disk, { stateView, source }: DependencyInput): string {
-  const { size, shared_volume } = disk.values;
-  const noun = shared_volume ? 'CSV' : 'Disk';
+/** Says which storage a disk with a replica uses. That can change in a run, in which a card has to keep its size. */
+function diskSource(disk: Disk, { stateView, source }: DependencyInput): string | undefined {
   const storage = disk.replica && !source.run ? stateView.sourceStorageOf(disk) : undefined;
-  return joinDetails(size === undefined ? undefined : formatBytes(size), storage && `on ${storage.name}`) || noun;
+  return storage && `on ${storage.name}`;
+}
+
+function diskSize({ values: { size, shared_volume } }: Disk): string {
+  if (size !== undefined) return formatBytes(size);
+  return shared_volume ? 'CSV' : 'Disk';
 }
 
 function diskDetail(disk: Disk, input: DependencyInput): string {
-  return diskUse(disk, input.graph.groupOf(disk)) ?? diskFacts(disk, input);
+  return diskUse(disk, input.graph.groupOf(disk)) ?? joinDetails(diskSize(disk), diskSource(disk, input));
 }
 
 /** Returns the id under which the outcomes of single failures have an element. The resource of a disk stands for it. */
@@ -102,8 +105,8 @@ function withLossLine(
 }
 
 function withDiskLine(card: TaggedCard, disk: Disk, input: DependencyInput): TaggedCard {
-  const note = diskUse(disk, input.graph.groupOf(disk));
-  return withLossLine(card, disk, { usual: diskFacts(disk, input), note }, input);
+  const note = joinDetails(diskUse(disk, input.graph.groupOf(disk)), diskSource(disk, input)) || undefined;
+  return withLossLine(card, disk, { usual: diskSize(disk), note }, input);
 }
 
 function resourceDetail(resource: Resource, input: DependencyInput): string {

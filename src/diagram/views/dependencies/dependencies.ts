@@ -85,6 +85,11 @@ function cardGrid(cards: readonly TaggedCard[], width: number): LayoutBlock {
   return grid(cards, { width, columns: columnsFor(cards.length, width, widest, gap), gap }, taggedCardBlock);
 }
 
+function alignedAtBottom(blocks: readonly LayoutBlock[]): readonly LayoutBlock[] {
+  const height = Math.max(...blocks.map((block) => block.height));
+  return blocks.map((block) => stack([space(block.width, height - block.height), block], 0));
+}
+
 /** Lays out the parts of the view. */
 class DependencyLayout {
   readonly #rows: DependencyRows;
@@ -210,12 +215,11 @@ class DependencyLayout {
   /** Fills rows with pieces, which share the space that is left. */
   async #pieces(pieces: readonly Piece[], width: number): Promise<LayoutBlock> {
     const blocks = await Promise.all(pieces.map((piece) => this.#piece(piece, width)));
+    const areVolumes = pieces.every(({ subject }) => subject && this.input.graph.volumes.has(subject));
     const rows = wrapRows(blocks, width, gap).map((some) => {
       const extra = Math.max(0, Math.floor((width + gap - sumBy(some, (block) => block.width + gap)) / some.length));
-      return row(
-        some.map((block) => block.widened(block.width + extra)),
-        gap,
-      );
+      const widened = some.map((block) => block.widened(block.width + extra));
+      return row(areVolumes ? alignedAtBottom(widened) : widened, gap);
     });
     if (pieces.every(({ subject }) => subject?.kind === 'group')) return stack(rows, gap);
     // Without a line between them, pieces below each other would look like one.

@@ -218,24 +218,19 @@ function volumeSection(
   return { ...others, title: titles.volumes, pieces };
 }
 
-/** Folds the roles above the volumes of a design with applications. They unfold to show a selected or found one. */
+/** Folds the roles above the volumes of a design with applications. They unfold to show one of the `pinned` elements. */
 function withVolumesFold(
   section: PieceSection,
-  volumes: Elements,
-  users: UsersOfVolumes,
+  { volumes, roles }: Omit<SectionFold, 'toggle'>,
+  pinned: Elements,
   input: DependencyInput,
 ): PieceSection {
-  const { cluster, graph, options, pinnedElements } = input;
-  const roles = ofEach(volumes, (volume) => users.get(volume) ?? []);
+  const { cluster, options } = input;
   const hasApplications = cluster.applications.all.length > 0;
   if (!hasApplications || roles.length === 0 || input.isComplete || options.isImage === true) return section;
-  const pinned = [...pinnedElements].filter((element) => !graph.volumes.has(element));
-  const unfolded = input.unfolded.has(ids.volumes) || pinned.some((element) => isInSection(element, section));
+  const hidesPinned = section.pieces.some(({ needs }) => pinned.some((element) => needs.has(element)));
+  const unfolded = input.unfolded.has(ids.volumes) || hidesPinned;
   return { ...section, fold: { toggle: { id: ids.volumes, unfolded }, roles, volumes } };
-}
-
-function isInSection(element: DependencyElement, { pieces }: PieceSection): boolean {
-  return pieces.some(({ needs }) => needs.has(element));
 }
 
 function cardSection(title: string, cards: Elements): PieceSection {
@@ -273,10 +268,9 @@ function infrastructureOf(elements: Elements, { graph }: DependencyInput): Eleme
   return [...found].filter((element) => element.kind !== 'disk' || graph.volumes.has(element));
 }
 
-/** Returns the alternatives that are drawn below the base, such as the two networks of its storage. */
+/** Returns the networks that are alternatives for a storage in the base. They are drawn below it. */
 export function neededByBase(input: DependencyInput): Elements {
-  const { graph, base } = input;
-  return infrastructureOf([...base], input).filter((element) => !base.has(element) && !graph.volumes.has(element));
+  return infrastructureOf([...input.base], input).filter((element) => !input.base.has(element));
 }
 
 /** Sorts cards into sections, so that a disk is above its storage, and that above its networks. */
@@ -337,15 +331,17 @@ function alikeSection(roles: Elements, input: DependencyInput): PieceSection {
 }
 
 /** The frames of some roles. */
-function frameSections(title: string, frames: Elements, drawn: ReadonlySet<Piece['subject']>, input: DependencyInput): PieceSection[] {
+function frameSections(
+  title: string,
+  frames: Elements,
+  drawn: ReadonlySet<Piece['subject']>,
+  input: DependencyInput,
+): PieceSection[] {
   const undrawn = frames.filter((role) => !drawn.has(role));
   const alike = input.isComplete || frames.length > maxOpen ? [] : alikeFrames(undrawn, input);
   const inSets = new Set(alike.flat());
   const others = undrawn.filter((role) => !inSets.has(role));
-  return [
-    sectionOf(title, others, frames.length <= maxOpen, input),
-    ...alike.map((set) => alikeSection(set, input)),
-  ];
+  return [sectionOf(title, others, frames.length <= maxOpen, input), ...alike.map((set) => alikeSection(set, input))];
 }
 
 /** Returns what appears above the graph of the whole design: the frames. */
@@ -393,15 +389,13 @@ export function designSections(input: DependencyInput, earlier: readonly PieceSe
   const users = byOnlyVolume(notIn(upper, allMachines, input), input);
   const volumes = undrawn([...graph.volumes.keys()]);
   const open = volumeSection(volumes, users, graph.volumes.size <= maxOpen, input);
-  const others = [
-    ...notableWorkloads(allMachines, input),
-    ...(users.get(undefined) ?? []),
-    ...[...input.pinnedElements].filter(isMachineOrWorkload),
-  ];
+  const usersOfAll = ofEach(volumes, (volume) => users.get(volume) ?? []);
+  const pinned = notIn(upper, [...input.pinnedElements].filter(isMachineOrWorkload), input);
+  const others = [...notableWorkloads(allMachines, input), ...(users.get(undefined) ?? []), ...pinned];
   const sections = [
     ...upper,
     cardSection(titles.machines, notIn([...upper, open], others, input)),
-    withVolumesFold(open, volumes, users, input),
+    withVolumesFold(open, { volumes, roles: usersOfAll }, pinned, input),
   ];
   const infrastructure = infrastructureOf([...roles, ...clusters, ...graph.volumes.keys()], input);
   return withInfrastructure(sections, infrastructure, input).slice(earlier.length);
@@ -435,10 +429,7 @@ export function runSections(input: DependencyInput): readonly PieceSection[] {
     (application) => isShown(application) || membersOf(application, input).some(isAffected),
   );
   const applications = touched.length <= maxOpenWithMembers ? touched : interrupted;
-  const upper = [
-    section(titles.clusters, machineClustersOf(cluster).filter(isShown)),
-    section(titles.frames, frames),
-  ];
+  const upper = [section(titles.clusters, machineClustersOf(cluster).filter(isShown)), section(titles.frames, frames)];
   const allUsers = distinct(concatenated(...volumes.map((volume) => graph.volumes.get(volume) ?? [])));
   const users = byOnlyVolume(notIn(upper, splitRoles(allUsers, input).machines, input), input);
   const lower = volumeSection(volumes, users, volumes.length <= maxOpened, input, volumes[0]);

@@ -313,7 +313,9 @@ export class DependencyRows {
     const own = element.kind === 'disk' ? input.graph.needsOf(element) : (needs.get(element) ?? []);
     if (subject?.kind === 'group') {
       const card = isResource(element) ? resourceCard(element, input) : dependencyCard(element, input);
-      return this.#withTags(withLossWidth(card, lossCardWidths.inFrame), undefined, own, isShown);
+      const lossWidth =
+        input.cluster.applications.all.length > 0 ? lossCardWidths.inFrameWithNames : lossCardWidths.min;
+      return this.#withTags(withLossWidth(card, lossWidth), undefined, own, isShown);
     }
     const hasOwnPiece = hasMembers(element)
       ? subject !== undefined && own.length === 0
