@@ -98,7 +98,7 @@ describe('the Dependencies view', () => {
 
   it.each([
     [twoSubnets, 'needs Data and (East or West)'],
-    [withName('Engine'), 'needs Data, East and West'],
+    [withName('Engine'), 'needs East, West and Data'],
   ])('describes a role by what its resources need, case %#', async (text, words) => {
     const { shapes } = await diagramOf(`${text}\napplication Shop { needs = SQL }`, { view });
     expect(shapes.find(({ name, isReference }) => name === 'SQL' && isReference)?.accessibleName).toContain(words);

@@ -112,7 +112,7 @@ function heightsOf({ options, source }: DependencyInput): { readonly wanted: num
   return { wanted: height, max: height };
 }
 
-/** Lists the places with which the width can do: first those that also fit the panel, and then the others from the lowest. */
+/** Lists the places for node names that can fit the width: first those that also fit the panel, and then the others from the lowest. */
 function* placesThatMayFit(graphOf: (nodePlace: NodePlace) => BoxGraph, input: DependencyInput): Generator<NodePlace> {
   const { wanted, max } = heightsOf(input);
   const narrowest = leastSizeOf(graphOf('nowhere'), maxBoxWidth);
