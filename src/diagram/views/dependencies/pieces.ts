@@ -97,6 +97,7 @@ export function notableWorkloads(elements: Elements, input: DependencyInput): El
     options,
     source: { run },
   } = input;
+  if (input.cluster.workloads.all.length === 0) return [];
   return ofEach(elements, (machine) =>
     workloadsOf(machine, input).filter(
       (workload) =>
@@ -193,11 +194,16 @@ function applicationSection(all: readonly Application[], input: DependencyInput,
   return { ...others, title: others.isFolded ? titles.applications : '', pieces: [], applications };
 }
 
-/** Groups virtual machines by their only volume. One with several has a card with tags instead, so that it is drawn once. */
-function byOnlyVolume(machines: Elements, { graph }: DependencyInput): UsersOfVolumes {
-  return groupBy(machines, (machine) => {
-    const volumes = leavesOf(graph.needsOf(machine)).filter((need) => graph.volumes.has(need));
-    return volumes.length === 1 ? volumes[0] : undefined;
+/** Groups the virtual machines that are not drawn `above` by their only volume. One with several gets a card with tags. */
+function byOnlyVolume(machines: Elements, above: readonly PieceSection[], input: DependencyInput): UsersOfVolumes {
+  const { graph } = input;
+  const drawn = new Set(cardsIn(above, input).flatMap((some) => [...some]));
+  const isVolume = (need: DependencyElement): boolean => graph.volumes.has(need);
+  const undrawn = machines.filter((machine) => !drawn.has(machine));
+  return groupBy(undrawn, (machine) => {
+    const needs = leavesOf(graph.needsOf(machine));
+    const first = needs.find(isVolume);
+    return first === needs.findLast(isVolume) ? first : undefined;
   });
 }
 
@@ -237,13 +243,12 @@ function cardSection(title: string, cards: Elements): PieceSection {
   return { title, cards, isFolded: false, pieces: [] };
 }
 
-/** Returns those of some elements that have no card in the sections, or in or below the base. */
-function notIn(sections: readonly PieceSection[], elements: Elements, input: DependencyInput): Elements {
+/** Returns the elements that have a card in the sections, or in or below the base. */
+function cardsIn(sections: readonly PieceSection[], input: DependencyInput): readonly Iterable<DependencyElement>[] {
   const { graph, base } = input;
-  const missing = new Set(elements);
   const pieces = sections.flatMap((section) => section.pieces);
   const applications = sections.flatMap((section) => section.applications ?? []);
-  const drawn = [
+  return [
     base,
     neededByBase(input),
     applications,
@@ -251,7 +256,11 @@ function notIn(sections: readonly PieceSection[], elements: Elements, input: Dep
     ...sections.map(({ cards }) => cards),
     ...pieces.flatMap(({ subject, needs }) => [present(subject), needs.keys()]),
   ];
-  for (const some of drawn) for (const element of some) missing.delete(element);
+}
+
+function notIn(sections: readonly PieceSection[], elements: Elements, input: DependencyInput): Elements {
+  const missing = new Set(elements);
+  for (const some of cardsIn(sections, input)) for (const element of some) missing.delete(element);
   return [...missing];
 }
 
@@ -386,7 +395,7 @@ export function designSections(input: DependencyInput, earlier: readonly PieceSe
     ...frameSections(titles.frames, frames, drawn, input),
   ];
   const allMachines = concatenated(machines, guests.machines);
-  const users = byOnlyVolume(notIn(upper, allMachines, input), input);
+  const users = byOnlyVolume(allMachines, upper, input);
   const volumes = undrawn([...graph.volumes.keys()]);
   const open = volumeSection(volumes, users, graph.volumes.size <= maxOpen, input);
   const usersOfAll = ofEach(volumes, (volume) => users.get(volume) ?? []);
@@ -431,7 +440,7 @@ export function runSections(input: DependencyInput): readonly PieceSection[] {
   const applications = touched.length <= maxOpenWithMembers ? touched : interrupted;
   const upper = [section(titles.clusters, machineClustersOf(cluster).filter(isShown)), section(titles.frames, frames)];
   const allUsers = distinct(concatenated(...volumes.map((volume) => graph.volumes.get(volume) ?? [])));
-  const users = byOnlyVolume(notIn(upper, splitRoles(allUsers, input).machines, input), input);
+  const users = byOnlyVolume(splitRoles(allUsers, input).machines, upper, input);
   const lower = volumeSection(volumes, users, volumes.length <= maxOpened, input, volumes[0]);
   // A row of an application does not say where its member runs, so it does not replace a card.
   const cards = notIn([...upper, lower], [...notableWorkloads(machines, input), ...machines], input);
