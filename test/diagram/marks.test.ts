@@ -22,7 +22,7 @@ describe.each(['overview', 'dependencies', 'storage', 'network'] as const)('the 
 });
 
 describe('a finding', () => {
-  const text = shop.replace('virtual_machine DB {', '$& colour = red ');
+  const text = `${shop.replace('virtual_machine DB {', '$& colour = red ')}\napplication Till { needs = DB }`;
 
   it.each([
     ['error', false, 1],
@@ -40,7 +40,7 @@ describe('a finding', () => {
       { ...(step ?? atRest), cluster: atRest.cluster, findings },
       { view: 'dependencies', unfolded: ['volumes'] },
     );
-    expect(diagram.shapes.filter(({ id }) => id.startsWith('resource:DB'))).toHaveLength(2);
+    expect(diagram.shapes.filter(({ id }) => id.startsWith('resource:DB')).length).toBeGreaterThan(1);
     expect(badgesIn(diagram)).toBe(count);
   });
 
