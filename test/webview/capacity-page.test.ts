@@ -97,7 +97,7 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
 
   it('sends each value that is changed', async () => {
     const page = await open();
-    await page.locator('[aria-label="How many more VMs fit"] input[type=number]').focus();
+    await page.locator('[aria-label="How many more VMs fit"] [role=spinbutton]').focus();
     await page.keyboard.press('Control+A');
     await page.keyboard.type('16');
     await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values: { vmMemory: 16 } });

@@ -40,12 +40,12 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
   });
 
   it.each([
-    ['number', '0', 'Type a number from 0.1 to 10,080.'],
-    ['number', '', 'Type a number from 0.1 to 10,080.'],
-    ['text', '25:00', 'Enter the start as hours and minutes, such as 20:30.'],
-  ])('refuses the %s “%s” at its field, and saves no checklist', async (type, text, message) => {
+    ['spinbutton', '0', 'Type a number from 0.1 to 10,080.'],
+    ['spinbutton', '', 'Type a number from 0.1 to 10,080.'],
+    ['textbox', '25:00', 'Enter the start as hours and minutes, such as 20:30.'],
+  ])('refuses the %s “%s” at its field, and saves no checklist', async (role, text, message) => {
     const page = await open();
-    await page.locator(`.assumptions input[type=${type}]`).fill(text);
+    await page.locator(`.assumptions >> role=${role}`).fill(text);
     await page.keyboard.press('Enter');
     await page.getByText(/^Save Checklist/).click();
     expect(await page.locator('.assumptions [role=alert]').allInnerTexts()).toEqual([message]);

@@ -72,7 +72,29 @@ describe.skipIf(!hasBrowser)('typing in a page (needs scripts/workbench)', () =>
       expect(await sentBy(page)).toMatchObject([{ choices: { hosts: { count: 5 } } }, { type: 'create' }]);
     });
 
-    it.each(['2.5', '99', '0', '5e'])('refuses %s nodes at the field, and creates no design', async (text) => {
+    const ambiguous = 'Type the number without a separator for thousands, and with at most two decimals.';
+    it.each([
+      ['2,5', 2.5, undefined],
+      ['2.5', 2.5, undefined],
+      ['384 gb', 384, undefined],
+      ['1,5 TB', null, 'Type a number from 1 to 24,576, in GB.'],
+      ['1 500', null, 'Type a number from 1 to 24,576, in GB.'],
+      ['1e3', null, 'Type a number from 1 to 24,576, in GB.'],
+      ['1,500', null, ambiguous],
+      ['1.500', null, ambiguous],
+    ])('memory %s | %s | %s', async (text, memory, refusal) => {
+      const page = await openImport();
+      const field = page.locator('label:has(> span:text-is("Memory of each")) input');
+      await field.focus();
+      await page.keyboard.type(text);
+      // Leaving the page sends what is waiting.
+      await page.evaluate('document.activeElement.blur(); dispatchEvent(new Event("blur"))');
+      expect((await sentBy(page)).at(-1)).toMatchObject({ choices: { hosts: { memory } } });
+      expect(await field.evaluate((input) => (input as HTMLInputElement).value)).toBe(text);
+      expect(await page.locator('[role=alert]').allInnerTexts()).toEqual(refusal ? [refusal] : []);
+    });
+
+    it.each(['2.5', '2,5', '99', '0', '5e'])('refuses %s nodes at the field, and creates no design', async (text) => {
       const page = await openImport();
       await page.locator(nodesField).focus();
       await page.keyboard.type(text);

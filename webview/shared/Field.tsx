@@ -1,8 +1,9 @@
 /** The input fields of the pages. A field says why it refuses a text, and a button waits until that is corrected. */
 
 import type { VNode } from 'preact';
-import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { formatNumber } from '../../src/util/text';
+import { readNumber } from '../../src/util/typed-numbers';
 
 type NumberRange = readonly [min: number, max: number];
 
@@ -16,11 +17,10 @@ interface FieldProps {
   readonly usual?: string;
   /** Says what is allowed, if the value is not. */
   readonly refusal?: string | undefined;
-  /** A field for a number reports other text as empty, with `isUnreadable`. */
-  readonly onInput: (value: string, isUnreadable: boolean) => void;
+  readonly onInput: (value: string) => void;
 }
 
-/** A text or number with its label. */
+/** A text or number with its label. An input of the type `number` would drop characters, such as a decimal comma. */
 export function InputField({ label, value, range, unit, usual, refusal, onInput }: FieldProps): VNode {
   const refusalId = useId();
   return (
@@ -29,14 +29,14 @@ export function InputField({ label, value, range, unit, usual, refusal, onInput 
         <span>{label}</span>
         <span>
           <input
-            {...(range
-              ? { type: 'number', min: Math.floor(range[0]), max: range[1] }
-              : { type: 'text', maxLength: 64 })}
+            type="text"
+            maxLength={64}
+            {...(range && { role: 'spinbutton', 'aria-valuemin': range[0], 'aria-valuemax': range[1] })}
             value={value}
             placeholder={usual}
             aria-invalid={refusal !== undefined}
             aria-describedby={refusal && refusalId}
-            onInput={({ currentTarget }) => onInput(currentTarget.value, currentTarget.validity.badInput)}
+            onInput={({ currentTarget }) => onInput(currentTarget.value)}
           />
           {unit}
         </span>
@@ -65,9 +65,9 @@ interface Delay {
   readonly flush: () => void;
 }
 
-/** Delays work while the user types. */
+/** Delays work while the user types. Nothing waits once the user has left the page, because VS Code unloads a hidden one. */
 export function useDelay(pause_ms: number): Delay {
-  return useMemo(() => {
+  const delay = useMemo(() => {
     let waiting: (() => void) | undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const flush = (): void => {
@@ -79,10 +79,16 @@ export function useDelay(pause_ms: number): Delay {
     const schedule = (work: () => void): void => {
       clearTimeout(timer);
       waiting = work;
-      timer = setTimeout(flush, pause_ms);
+      if (document.hasFocus()) timer = setTimeout(flush, pause_ms);
+      else flush();
     };
     return { schedule, flush };
   }, [pause_ms]);
+  useEffect(() => {
+    window.addEventListener('blur', delay.flush);
+    return () => window.removeEventListener('blur', delay.flush);
+  }, [delay]);
+  return delay;
 }
 
 export interface NumberProps {
@@ -98,14 +104,28 @@ export interface NumberProps {
   readonly onChange: (value: number | undefined) => void;
 }
 
-function isAllowed(text: string, { range: [min, max], isWhole, usual }: NumberProps): boolean {
-  if (text === '') return usual !== undefined;
-  const number = Number(text);
-  return number >= min && number <= max && (!isWhole || Number.isInteger(number));
+/** The number in a field, which is undefined if the field is empty, or why its text is refused. */
+interface Reading {
+  readonly number?: number;
+  readonly refused?: string;
 }
 
-function describeAllowed({ range: [min, max], isWhole }: NumberProps): string {
-  return `Type a ${isWhole ? 'whole number' : 'number'} from ${min} to ${formatNumber(max)}.`;
+function readField(text: string, { range: [min, max], unit, isWhole, usual }: NumberProps): Reading {
+  if (text.trim() === '' && usual !== undefined) return {};
+  const number = readNumber(text, unit);
+  if (typeof number === 'object') return number;
+  const isInRange = number !== undefined && number >= min && number <= max;
+  if (isInRange && (!isWhole || Number.isInteger(number))) return { number };
+  const inUnit = /^[GT]B$/.test(unit) ? `, in ${unit}` : '';
+  return { refused: `Type a ${isWhole ? 'whole number' : 'number'} from ${min} to ${formatNumber(max)}${inUnit}.` };
+}
+
+const arrowSteps: Readonly<Record<string, number>> = { ArrowUp: 1, ArrowDown: -1 };
+
+/** Returns the next whole number in the range, upwards or downwards. */
+function stepFrom(number: number, step: number, [min, max]: NumberRange): number {
+  const whole = step > 0 ? Math.floor(number) : Math.ceil(number);
+  return Math.min(max, Math.max(min, whole + step));
 }
 
 const typingPause_ms = 1000;
@@ -113,33 +133,41 @@ const typingPause_ms = 1000;
 /** A number. Text that is not allowed stays in the field, and changes nothing. */
 export function NumberInput(props: NumberProps): VNode {
   const { value, waits, onChange, ...field } = props;
-  const [typed, setTyped] = useState({ text: String(value ?? ''), isRefused: false });
+  const [typed, setTyped] = useState<Reading & { readonly text: string }>({ text: String(value ?? '') });
   const pause = useDelay(typingPause_ms);
   /** The user has typed something that `value` cannot show yet. */
   const isAhead = useRef(false);
+  /** The value when the field got the focus. It returns if a text is refused whose beginning has counted, as in `1,5 TB`. */
+  const valueBefore = useRef(value);
   useLayoutEffect(() => {
-    if (isAhead.current) return;
-    const isSame = typed.text !== '' && Number(typed.text) === value;
-    setTyped({ text: isSame ? typed.text : String(value ?? ''), isRefused: false });
+    const isRestored = typed.refused !== undefined && value === valueBefore.current;
+    if (isAhead.current || isRestored) return;
+    const isSame = value !== undefined && typed.number === value;
+    if (!isSame) setTyped({ text: String(value ?? '') });
   }, [value]);
-  const onInput = (text: string, isUnreadable: boolean): void => {
-    const isRefused = isUnreadable || !isAllowed(text, props);
-    setTyped({ text, isRefused });
+  const onInput = (text: string): void => {
+    const reading = readField(text, props);
+    const isRefused = reading.refused !== undefined;
+    setTyped({ text, ...reading });
     isAhead.current = true;
     pause.schedule(() => {
       isAhead.current = false;
-      if (!isRefused) onChange(text === '' ? undefined : Number(text));
+      if (!isRefused) onChange(reading.number);
     });
-    if (!waits && !isRefused) pause.flush();
+    if (waits) return;
+    if (!isRefused) pause.flush();
+    else if (value !== valueBefore.current) onChange(valueBefore.current);
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === 'Enter') pause.flush();
+    const step = arrowSteps[event.key];
+    if (step === undefined) return;
+    event.preventDefault();
+    onInput(String(stepFrom(typed.number ?? value ?? 0, step, props.range)));
   };
   return (
-    <div onFocusOut={pause.flush} onKeyDown={({ key }) => key === 'Enter' && pause.flush()}>
-      <InputField
-        {...field}
-        value={typed.text}
-        refusal={typed.isRefused ? describeAllowed(props) : undefined}
-        onInput={onInput}
-      />
+    <div onFocusIn={() => (valueBefore.current = value)} onFocusOut={pause.flush} onKeyDown={onKeyDown}>
+      <InputField {...field} value={typed.text} refusal={typed.refused} onInput={onInput} />
     </div>
   );
 }

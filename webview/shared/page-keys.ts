@@ -35,7 +35,7 @@ function isTypingKey({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean 
 
 function isInTextField(event: KeyboardEvent): boolean {
   const [target] = event.composedPath();
-  return target instanceof HTMLInputElement && ['text', 'search', 'number'].includes(target.type);
+  return target instanceof HTMLInputElement && ['text', 'search'].includes(target.type);
 }
 
 /** A browser edits a field by itself. Desktop VS Code on macOS leaves that to its menu, which does not act on pages. */

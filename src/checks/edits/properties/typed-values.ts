@@ -15,6 +15,7 @@ import { readValue } from '../../../model/bind/read-value';
 import { createReporter } from '../../../model/bind/report';
 import type { Cluster } from '../../../model/cluster';
 import { formatList, nearest } from '../../../util/text';
+import { withDecimalPoints } from '../../../util/typed-numbers';
 import { writeTerm } from '../dependency';
 
 /** A value as a design writes it, or the reason why the text is none. `items` are the entries of a list. */
@@ -89,11 +90,8 @@ const examples = {
 
 function readAmount(typed: string, schema: SchemaOf<keyof typeof examples>, context: TypingContext): TypedValue {
   const unreadable = { refused: `Type ${examples[schema.type]}.` };
-  // Depending on the country, 1.500 and 1,500 are one and a half or fifteen hundred. Fields show milliseconds as `1.234 s`.
-  const withoutMilliseconds = typed.replace(/(?<!\d)[1-5]?\d\.\d\d[1-9] s$/, '');
-  if (/(?<!\d)[1-9]\d{0,2}[.,]\d{3}(?!\d)/.test(withoutMilliseconds))
-    return { refused: 'Type the number without a separator for thousands, and with at most two decimals.' };
-  const text = typed.replaceAll(',', '.');
+  const text = withDecimalPoints(typed);
+  if (typeof text !== 'string') return text;
   const isOfBackup = context.keyword === 'backup';
   if (schema.type === 'duration' && isOfBackup && /\d\s*M$/.test(text))
     return { refused: 'M can mean minutes or months. Type min or days.' };
