@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { DidChangeTextDocumentNotification } from 'vscode-languageserver/node';
+import { RowIds } from '../src/protocol/machine-rows';
 import { machineChangeRequest, machineTableRequest, type FromMachineTable } from '../src/protocol/machine-table';
 import { pasteCells } from '../webview/machine-table/clipboard';
 import { TableState } from '../webview/machine-table/state';
@@ -23,11 +24,12 @@ export async function measureMachineTable(
   const { connection } = server;
   await server.open(generateDesign(nodes, machines));
   const sent: FromMachineTable[] = [];
+  const rowIds = new RowIds();
   const newState = (): TableState => new TableState((message) => sent.push(message));
   const load = async (state: TableState): Promise<TableState> => {
     const table = await connection.sendRequest(machineTableRequest, { uri, shown: {} });
     if (!table) throw new Error('The server has sent no table.');
-    state.receive({ type: 'table', table, canUndo: false });
+    state.receive({ type: 'table', table, ids: rowIds.assign(table.elements), canUndo: false });
     return state;
   };
   const rows = await time('table of virtual machines, first rows', runs, () => load(newState()));
@@ -40,7 +42,9 @@ export async function measureMachineTable(
     pasteCells(state, Array.from({ length: machines }, (_, row) => `${(row + run) % 5},5 GB\r\n`).join(''));
     const change = sent.at(-1);
     if (change?.type !== 'change') throw new Error(state.notice);
-    const planned = await connection.sendRequest(machineChangeRequest, { uri, rows: change.rows });
+    const changes = rowIds.resolve(change.rows);
+    if ('refused' in changes) throw new Error(changes.refused);
+    const planned = await connection.sendRequest(machineChangeRequest, { uri, rows: changes });
     if ('refused' in planned) throw new Error(planned.refused);
     const edits = planned.files.flatMap((file) => file.edits).sort((a, b) => b.range.start.line - a.range.start.line);
     await connection.sendNotification(DidChangeTextDocumentNotification.type, {

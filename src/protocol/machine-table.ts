@@ -114,7 +114,8 @@ export interface TableView {
 export type ToMachineTable =
   | ToEffectsBar
   | { readonly type: 'view'; readonly uri: string; readonly view: TableView }
-  | { readonly type: 'table'; readonly table: MachineTable; readonly canUndo: boolean }
+  /** `ids` has the id of each row. */
+  | { readonly type: 'table'; readonly table: MachineTable; readonly ids: readonly string[]; readonly canUndo: boolean }
   | { readonly type: 'findings'; readonly findings: readonly CellFinding[] }
   | { readonly type: 'outages'; readonly outages: MachineOutages }
   | { readonly type: 'select'; readonly elements: readonly string[] }
@@ -122,15 +123,23 @@ export type ToMachineTable =
   /** Answers a {@link TableEdit}, after the table that shows its result. */
   | { readonly type: 'done'; readonly refusal: TableRefusal | undefined };
 
-/** The page sends one at a time. */
+/** New texts for the row with an id, by column. */
+export interface RowTexts {
+  readonly id: string;
+  readonly texts: RowChange['texts'];
+}
+
+/** The page sends each at once, because it is unloaded with its tab. The extension answers them in order. */
 export type TableEdit =
-  | { readonly type: 'change'; readonly rows: readonly RowChange[] }
+  | { readonly type: 'change'; readonly rows: readonly RowTexts[] }
   | { readonly type: 'fix'; readonly element: string; readonly message: string; readonly title: string }
   | { readonly type: 'undo' }
-  | { readonly type: 'redo' };
+  | { readonly type: 'redo' }
+  | { readonly type: 'save' };
 
 /** A row of a pasted sheet. `texts` has its name, and `otherCells` the other cells by their titles. */
-export interface SheetRow extends RowChange {
+export interface SheetRow {
+  readonly texts: RowChange['texts'];
   readonly otherCells?: RowChange['texts'];
 }
 

@@ -215,6 +215,9 @@ export class McpStdioServerDefinition {
 }
 export const UIKind = { Desktop: 1, Web: 2 };
 export const env = { uiKind: UIKind.Desktop, openExternal: () => called('openExternal', desktop.hasBrowser) };
+export const Disposable = {
+  from: (...items: readonly { dispose(): unknown }[]) => ({ dispose: () => items.forEach((item) => item.dispose()) }),
+};
 export const Range = Object;
 export const EndOfLine = { CRLF: 2 };
 export const TextEdit = { replace: () => ({}) };

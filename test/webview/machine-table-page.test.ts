@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkDesign } from '../../src/checks/check';
 import { presentCellFindings, presentMachineTable } from '../../src/presentation/machine-table/table';
-import type { FromMachineTable, ToMachineTable } from '../../src/protocol/machine-table';
+import type { FromMachineTable, MachineTable, ToMachineTable } from '../../src/protocol/machine-table';
 import { fourMachines } from '../server/features/machine-table/table-user';
 import { designOf } from '../support/design';
 import { accessibilityProblems, allThemes } from './accessibility';
@@ -24,6 +24,8 @@ describe.skipIf(!hasBrowser)('the page with the table of virtual machines', () =
   });
   const send = (message: ToMachineTable): Promise<void> =>
     page.evaluate((sent) => window.postMessage(sent, '*'), message);
+  const show = (table: MachineTable): Promise<void> =>
+    send({ type: 'table', table, ids: table.elements.map((_, position) => String(position)), canUndo: true });
   const press = async (keys: string): Promise<void> => {
     for (const key of keys.split(' ')) await page.keyboard.press(key.replace(/(?:Up|Down|Left|Right)$/, 'Arrow$&'));
   };
@@ -31,7 +33,7 @@ describe.skipIf(!hasBrowser)('the page with the table of virtual machines', () =
     await page.goto(`${served.address}/?theme=${theme}`);
     await page.waitForFunction(() => window.sent.length > 0);
     await send({ type: 'findings', findings: presentCellFindings(design, checkDesign(design), {}) });
-    await send({ type: 'table', table: presentMachineTable(design), canUndo: true });
+    await show(presentMachineTable(design));
     await page.getByText('<img src=x>').waitFor();
   };
 
@@ -45,6 +47,8 @@ describe.skipIf(!hasBrowser)('the page with the table of virtual machines', () =
     ['Control+f w e b Enter End Left Control+Space l o w Enter', '1 priority,Low|2 priority,Low'],
     ['Control+Down N Tab Tab 8 Enter', 'new name,N,memory,8'],
     ['Down Right Right Control+. Enter', 'fix'],
+    ['Tab Tab 1 Enter 2 Enter 3 Enter', '0 memory,1|1 memory,2|2 memory,3'],
+    ['Tab Tab 1 Enter 2 Control+s 3 Enter', '0 memory,1|1 memory,2|save|1 memory,3'],
     ['Control+z', 'undo'],
     ['Control+y', 'redo'],
     ['Control+Shift+Z', 'redo'],
@@ -54,10 +58,8 @@ describe.skipIf(!hasBrowser)('the page with the table of virtual machines', () =
     const sent: readonly unknown[] = await page.evaluate(() => window.sent);
     const edits = (sent as readonly FromMachineTable[]).flatMap((message) => {
       if (message.type === 'change')
-        return message.rows.map(
-          ({ machine, texts }) => `${machine?.position ?? 'new'} ${Object.entries(texts).join()}`,
-        );
-      return ['fix', 'undo', 'redo'].includes(message.type) ? message.type : [];
+        return message.rows.map(({ id, texts }) => `${id} ${Object.entries(texts).join()}`);
+      return ['fix', 'undo', 'redo', 'save'].includes(message.type) ? message.type : [];
     });
     expect(edits.join('|')).toBe(expected);
   });
@@ -65,7 +67,7 @@ describe.skipIf(!hasBrowser)('the page with the table of virtual machines', () =
   it('loses no key if the active cell is out of view', async () => {
     await open('light');
     const many = Array.from({ length: 99 }, (_, index) => `virtual_machine V${index} { }`).join('\n');
-    await send({ type: 'table', table: presentMachineTable(designOf(many)), canUndo: false });
+    await show(presentMachineTable(designOf(many)));
     await page.getByText('99 VMs').waitFor();
     await press('Right Control+Space');
     await page.getByText('V98').waitFor();

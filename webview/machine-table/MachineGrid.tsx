@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { textWidth } from '../../src/diagram/paint/text';
 import type { MenuItem } from '../../src/protocol/element-menu';
+import { newRow } from '../../src/protocol/machine-rows';
 import type { MachineColumn } from '../../src/protocol/machine-table';
 import { sum, sumBy } from '../../src/util/arrays';
 import { formatCount, formatNumber } from '../../src/util/text';
@@ -13,7 +14,7 @@ import { Icon } from '../shared/icons';
 import { CellInput } from './CellInput';
 import { copyCells, pasteCells } from './clipboard';
 import { pressKey } from './keys';
-import { newRow, type TableRows } from './rows';
+import type { TableRows } from './rows';
 import type { TableState } from './state';
 
 export interface TableProps {

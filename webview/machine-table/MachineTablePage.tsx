@@ -147,6 +147,12 @@ export function MachineTablePage({ host }: { readonly host: PageHost<ToMachineTa
       state.receive(message);
       redraw(undefined);
     });
+    // The command of VS Code would save before the edits that are still waiting.
+    document.documentElement.addEventListener('keydown', (event) => {
+      if (!isShortcut(event, 's')) return;
+      event.preventDefault();
+      act(() => state.save());
+    });
     host.send({ type: 'ready' });
   }, [host]);
   if (state.rows.ids.length === 0) return <Notice>{state.notice ?? 'Reading the design…'}</Notice>;

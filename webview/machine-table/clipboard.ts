@@ -1,5 +1,6 @@
 /** Copies, pastes and fills cells. Only rows that are shown take part. */
 
+import { newRow } from '../../src/protocol/machine-rows';
 import type { ColumnHead, MachineColumn, SheetRow } from '../../src/protocol/machine-table';
 import {
   readClipboard,
@@ -11,7 +12,6 @@ import {
   type TextRows,
 } from '../../src/util/spreadsheet';
 import { formatCount, formatSome } from '../../src/util/text';
-import { newRow } from './rows';
 import type { TableState } from './state';
 import { filledCells, readTitledSheet, type TitledSheet } from './titles';
 

@@ -1,8 +1,8 @@
 /** The keys of the table, which are those of a spreadsheet. */
 
+import { newRow } from '../../src/protocol/machine-rows';
 import { isShortcut } from '../shared/keys';
 import { fillCells } from './clipboard';
-import { newRow } from './rows';
 import type { TableState } from './state';
 
 const directions: Readonly<Record<string, readonly [rows: number, columns: number]>> = {

@@ -12,12 +12,12 @@ import {
   type ColumnDef,
 } from '@tanstack/table-core';
 import { storeReactivityBindings } from '@tanstack/table-core/store-reactivity-bindings';
+import { newRow } from '../../src/protocol/machine-rows';
 import type {
   MachineCell,
   MachineColumn,
   MachineOutages,
   MachineTable,
-  RowChange,
   TableView,
 } from '../../src/protocol/machine-table';
 import { isSameList } from '../../src/util/arrays';
@@ -32,9 +32,6 @@ const features = tableFeatures({
   sortedRowModel: createSortedRowModel(),
   filteredRowModel: createFilteredRowModel(),
 });
-
-/** The id of the empty last row, in which virtual machines are added. */
-export const newRow = 'new';
 
 interface RowData {
   readonly id: string;
@@ -66,7 +63,6 @@ export class TableRows {
   #cells: Cells = { table: { elements: [], columns: [], allColumns: [] }, positions: new Map() };
   /** The cells when the user last sorted or filtered. As in a spreadsheet, edits neither move nor hide a row. */
   #arranged = this.#cells;
-  #lastId = 0;
   readonly #model = constructTable<typeof features, RowData>({
     features,
     data: [],
@@ -93,25 +89,13 @@ export class TableRows {
     return cellIn(this.#cells, id, key);
   }
 
-  machineOf(id: string): RowChange['machine'] {
-    const position = this.#cells.positions.get(id) ?? -1;
-    const element = this.table.elements[position];
-    return element === undefined ? undefined : { position, element };
+  elementOf(id: string): string | undefined {
+    return this.table.elements[this.#cells.positions.get(id) ?? -1];
   }
 
-  /** A row keeps its id with its name or, if it was renamed, with its position. */
-  setTable(table: MachineTable): void {
-    const { elements, columns } = this.table;
+  setTable(table: MachineTable, ids: readonly string[]): void {
+    const { columns } = this.table;
     const oldIds = [...this.#cells.positions.keys()];
-    const known = new Map(elements.map((element, position) => [element, oldIds[position]]));
-    const kept = new Set(table.elements);
-    const ids = table.elements.map((element, position) => {
-      const former = elements[position] ?? '';
-      const isRenamed = !known.has(element) && elements.length === table.elements.length && !kept.has(former);
-      const id = known.get(isRenamed ? former : element) ?? `${(this.#lastId += 1)}`;
-      known.delete(isRenamed ? former : element);
-      return id;
-    });
     const { active } = this;
     this.#cells = { table, positions: new Map(ids.map((id, position) => [id, position])) };
     const keysOf = (list: readonly MachineColumn[]): readonly string[] => list.map(({ key }) => key);
@@ -219,7 +203,7 @@ export class TableRows {
     const key = this.ranges.at(-1)?.anchorColumnId ?? 'name';
     const ranges: CellSelectionRange[] = [];
     for (const [row, id] of this.ids.entries()) {
-      if (!wanted.has(this.machineOf(id)?.element)) continue;
+      if (!wanted.has(this.elementOf(id))) continue;
       const last = ranges.at(-1);
       if (last && last.focusRowId === this.ids[row - 1]) last.focusRowId = id;
       else ranges.push({ anchorRowId: id, focusRowId: id, anchorColumnId: key, focusColumnId: key });
@@ -249,7 +233,7 @@ export class TableRows {
   }
 
   selectedElements(): readonly string[] {
-    return this.selectedIds().flatMap((id) => this.machineOf(id)?.element ?? []);
+    return this.selectedIds().flatMap((id) => this.elementOf(id) ?? []);
   }
 
   selectedColumns(): readonly MachineColumn[] {

@@ -1,6 +1,7 @@
 /** The state of the page: its rows, the cell that is being typed in, and the edits on their way to the text. */
 
 import type { EffectsBarView } from '../../src/protocol/effects-bar';
+import { changedMeanwhile, newRow } from '../../src/protocol/machine-rows';
 import type {
   CellFinding,
   FromMachineTable,
@@ -12,7 +13,7 @@ import type {
   ToMachineTable,
 } from '../../src/protocol/machine-table';
 import { groupBy } from '../../src/util/arrays';
-import { newRow, TableRows } from './rows';
+import { TableRows } from './rows';
 
 /** New texts by the id of their row and the key of their column. Ids that begin with {@link newRow} add virtual machines. */
 export type CellTexts = ReadonlyMap<string, Readonly<Record<string, string>>>;
@@ -28,8 +29,6 @@ export interface Typing {
   readonly isReplacing: boolean;
   text: string;
 }
-
-const changedMeanwhile = 'Nothing was changed. The virtual machine was renamed or deleted in the meantime.';
 
 /** The beginning of only one choice stands for that choice. In a list, it can be a new name. */
 function completed({ column, text }: Typing): string {
@@ -52,7 +51,7 @@ export class TableState {
   #findings = new Map<string, readonly CellFinding[]>();
   /** Texts that could not be read, by row and column. */
   readonly #rejected = new Map<string, { readonly text: string; readonly message: string }>();
-  /** Only the first one has been sent, so that each of the others sees the names that it leaves. */
+  /** The edits that the extension has not answered yet. */
   readonly #queue: QueuedEdit[] = [];
   #awaitsOutages = false;
 
@@ -71,7 +70,7 @@ export class TableState {
       case 'table': {
         const isFirst = rows.ids.length === 0;
         this.canUndo = message.canUndo;
-        rows.setTable(message.table);
+        rows.setTable(message.table, message.ids);
         if (isFirst) this.#arrangeRows();
         if (this.typing && !rows.ids.includes(this.typing.id)) this.commit();
         return;
@@ -95,7 +94,6 @@ export class TableState {
       case 'done':
         if (message.refusal) this.#reject(message.refusal);
         this.#queue.shift();
-        this.#sendFirst();
     }
   }
 
@@ -120,7 +118,7 @@ export class TableState {
   }
 
   findingsAt(id: string, key: string): readonly CellFinding[] {
-    return this.#findings.get(`${key} ${this.rows.machineOf(id)?.element ?? ''}`) ?? [];
+    return this.#findings.get(`${key} ${this.rows.elementOf(id) ?? ''}`) ?? [];
   }
 
   rejectedAt(id: string, key: string): { readonly text: string; readonly message: string } | undefined {
@@ -159,7 +157,7 @@ export class TableState {
       this.#rejected.delete(`${id} ${column.key}`);
       this.#draft = { ...this.#draft, [column.key]: text };
     } else if ([...names].some(([target, name]) => this.cell(target, 'name').text.trim() !== name))
-      this.notice = changedMeanwhile;
+      this.notice = `Nothing was changed. ${changedMeanwhile}`;
     else
       this.edit({
         type: 'change',
@@ -179,20 +177,20 @@ export class TableState {
     this.notice = undefined;
     if (edit.type === 'change')
       for (const [id, texts] of edit.texts) for (const key of Object.keys(texts)) this.#rejected.delete(`${id} ${key}`);
-    if (this.#queue.push(edit) === 1) this.#sendFirst();
+    this.#submit(edit);
   }
 
-  #sendFirst(): void {
-    const [edit] = this.#queue;
-    if (edit?.type !== 'change') return edit && this.send(edit);
-    if ([...edit.texts.keys()].every((id) => id.startsWith(newRow) || this.rows.machineOf(id)))
-      return this.send({
-        type: 'change',
-        rows: [...edit.texts].map(([id, texts]) => ({ machine: this.rows.machineOf(id), texts })),
-      });
-    this.notice = changedMeanwhile;
-    this.#queue.shift();
-    this.#sendFirst();
+  /** Saves the design with all that has been typed. */
+  save(): void {
+    this.commit();
+    this.addDraft();
+    this.#submit({ type: 'save' });
+  }
+
+  #submit(edit: QueuedEdit): void {
+    this.#queue.push(edit);
+    if (edit.type !== 'change') return this.send(edit);
+    this.send({ type: 'change', rows: [...edit.texts].map(([id, texts]) => ({ id, texts })) });
   }
 
   #reject({ refused, cell }: TableRefusal): void {

@@ -2,7 +2,8 @@
 
 import * as vscode from 'vscode';
 import { designChangedNotification } from '../../../protocol/diagram';
-import { outdatedText } from '../../../protocol/files';
+import { outdatedText, type PlannedFile } from '../../../protocol/files';
+import { RowIds } from '../../../protocol/machine-rows';
 import {
   machineChangeRequest,
   machineFindingsRequest,
@@ -16,6 +17,7 @@ import {
 import { isRecord } from '../../../protocol/parse';
 import { formChangeRequest } from '../../../protocol/properties';
 import type { MachineList } from '../../../protocol/update';
+import { formatList } from '../../../util/text';
 import { latestOnly } from '../../shared/async';
 import { commands, registerCommand } from '../../shared/commands';
 import { sameUri } from '../../shared/designs';
@@ -32,21 +34,37 @@ const panelType = 'hacluster.machineTable';
 /** Time without a keystroke in the text after which the table is updated, in ms. */
 const typingPause_ms = 200;
 
+type PageRequest = (uri: string) => Promise<ToMachineTable | null>;
+
+/** Names the texts of a refused edit, for a message outside the page. */
+function describeRefusal(edit: TableEdit, { refused, cell }: TableRefusal): string {
+  const rows = edit.type === 'change' ? edit.rows : [];
+  const texts = cell ? [rows[cell.row]?.texts[cell.column] ?? ''] : rows.flatMap((row) => Object.values(row.texts));
+  const quoted = [...new Set(texts)].filter((text) => text !== '').map((text) => `“${text.slice(0, 60)}”`);
+  if (quoted.length === 0 || quoted.length > 5) return `Nothing was changed. ${refused}`;
+  return `Could not enter ${formatList(quoted, 'and')} in the table of virtual machines. ${refused}`;
+}
+
 class MachineTablePanel extends PagePanel<ToMachineTable> {
   /** Counts the requests for rows. An answer for an earlier one is dropped. */
   #revision = 0;
+  readonly #rowIds = new RowIds();
+  /** Edits run in order, also after the tab was hidden or closed. */
+  #queue: Promise<unknown> = Promise.resolve();
+  /** Counts how often the page was loaded. It only expects answers to the edits that it has sent since. */
+  #loads = 0;
   #verdictCommand: string = commands.verifyTolerance;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   readonly #updateFindings = latestOnly(() =>
-    this.#load(async (uri) => {
+    this.#loadIfShown(async (uri) => {
       const findings = await this.services.server.request(machineFindingsRequest, { uri, shown: this.view.shown });
       return findings && { type: 'findings', findings };
     }),
   );
 
   readonly #updateOutages = latestOnly(() =>
-    this.#load(async (uri) => {
+    this.#loadIfShown(async (uri) => {
       const outages = await this.services.server.request(machineOutagesRequest, { uri });
       if (outages) this.#verdictCommand = outages.isOfTargets ? commands.checkTargets : commands.verifyTolerance;
       return outages && { type: 'outages', outages };
@@ -86,16 +104,18 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
       ),
     );
     this.replay(() => [effectsBar.messageFor(uri)]);
-    const edit = { task: 'change the design', run: (message: TableEdit) => this.#answer(message) };
+    const edit = { task: 'change the design', run: (message: TableEdit) => this.#enqueue(message) };
     this.handle(parseFromMachineTable, {
       change: edit,
       fix: edit,
       undo: edit,
       redo: edit,
+      save: edit,
       effectsBar: { task: 'carry out the action', run: ({ button }) => effectsBar.press(uri, button) },
       sheet: {
         task: 'paste the sheet',
-        run: ({ rows, note }) => {
+        run: async ({ rows, note }) => {
+          await this.#queue;
           const machines = rows.map(({ texts: { name = '', ...texts }, otherCells = {} }) => ({
             name: name.trim(),
             texts,
@@ -116,6 +136,7 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
 
   protected override loaded(): void {
     super.loaded();
+    this.#loads += 1;
     this.post({ type: 'view', uri: this.uri.toString(), view: this.view });
     void this.#update().then(() => this.#postSelection());
   }
@@ -132,9 +153,16 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
     if (hasOtherColumns) await this.#update();
   }
 
+  get #isShown(): boolean {
+    return !this.isClosed && this.tab.visible;
+  }
+
+  async #loadIfShown(request: PageRequest): Promise<void> {
+    if (this.#isShown) await this.#load(request);
+  }
+
   /** An error appears in the page, because a notification would return after each keystroke. */
-  async #load(request: (uri: string) => Promise<ToMachineTable | null>): Promise<void> {
-    if (this.isClosed || !this.tab.visible) return;
+  async #load(request: PageRequest): Promise<void> {
     const revision = this.#revision;
     try {
       // VS Code closes a document that no editor shows.
@@ -147,13 +175,17 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
   }
 
   async #update(): Promise<void> {
+    if (this.#isShown) await this.#readRows();
+  }
+
+  async #readRows(): Promise<void> {
     const { server, history } = this.services;
     clearTimeout(this.#timer);
     this.#revision += 1;
     await this.#load(async (uri) => {
       const table = await server.request(machineTableRequest, { uri, shown: this.view.shown });
       return table
-        ? { type: 'table', table, canUndo: history.canUndo }
+        ? { type: 'table', table, ids: this.#rowIds.assign(table.elements), canUndo: history.canUndo }
         : { type: 'problem', text: 'This file is not open as a design.' };
     });
     this.#updateFindings();
@@ -163,25 +195,41 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
   async #perform(edit: TableEdit): Promise<TableRefusal | undefined> {
     const { server, history } = this.services;
     if (edit.type === 'undo' || edit.type === 'redo') return history[edit.type]().then(() => undefined);
+    if (edit.type === 'save') return vscode.commands.executeCommand(commands.save, this.uri).then(() => undefined);
     const uri = this.uri.toString();
     await vscode.workspace.openTextDocument(this.uri);
-    const planned = await (edit.type === 'change'
-      ? server.request(machineChangeRequest, { uri, rows: edit.rows })
-      : server.request(formChangeRequest, { uri, elements: [edit.element], steps: [], change: edit }));
-    if ('refused' in planned) return planned;
-    const summary = edit.type === 'change' ? describeRowChanges(edit.rows) : describeApplied(edit.title);
-    return (await history.apply(planned.files, summary)) ? undefined : { refused: outdatedText };
+    if (edit.type === 'fix') {
+      const params = { uri, elements: [edit.element], steps: [], change: edit };
+      return this.#apply(await server.request(formChangeRequest, params), describeApplied(edit.title));
+    }
+    const rows = this.#rowIds.resolve(edit.rows);
+    if ('refused' in rows) return rows;
+    return this.#apply(await server.request(machineChangeRequest, { uri, rows }), describeRowChanges(rows));
   }
 
-  async #answer(edit: TableEdit): Promise<void> {
+  async #apply(
+    planned: { readonly files: readonly PlannedFile[] } | TableRefusal,
+    summary: string,
+  ): Promise<TableRefusal | undefined> {
+    if ('refused' in planned) return planned;
+    return (await this.services.history.apply(planned.files, summary)) ? undefined : { refused: outdatedText };
+  }
+
+  #enqueue(edit: TableEdit): void {
+    const load = this.#loads;
+    this.#queue = this.#queue.then(() => this.#answer(edit, load));
+  }
+
+  async #answer(edit: TableEdit, load: number): Promise<void> {
     const performed = await guard(this.services.log, 'change the design', async () => ({
       refusal: await this.#perform(edit),
     }));
     const { refusal } = performed ?? { refusal: { refused: 'The change could not be made.' } };
-    if (!refusal?.cell) await this.#update();
-    this.post({ type: 'done', refusal });
-    if (refusal && (this.isClosed || !this.tab.visible))
-      void vscode.window.showWarningMessage(`Nothing was changed. ${refusal.refused}`);
+    // The next edit needs the names that this one leaves, even if no page shows them.
+    if (!refusal?.cell) await this.#readRows();
+    const isAwaited = this.#isShown && load === this.#loads;
+    if (isAwaited) this.post({ type: 'done', refusal });
+    else if (refusal) void vscode.window.showWarningMessage(describeRefusal(edit, refusal));
   }
 }
 

@@ -1,7 +1,7 @@
 /** Validates the messages and the stored state of the table of virtual machines. */
 
-import type { FromMachineTable, RowChange, SheetRow, TableView } from '../../../protocol/machine-table';
-import { isPosition, isRecord, isStringList, parseFromEffectsBar } from '../../../protocol/parse';
+import type { FromMachineTable, RowTexts, SheetRow, TableView } from '../../../protocol/machine-table';
+import { isRecord, isStringList, parseFromEffectsBar } from '../../../protocol/parse';
 
 /** What is missing or invalid gets its default. */
 export function parseTableView(value: unknown): TableView {
@@ -16,21 +16,23 @@ export function parseTableView(value: unknown): TableView {
   };
 }
 
-function isRowChange(value: unknown): value is RowChange {
-  const { machine, texts } = isRecord(value) ? value : {};
-  const isMachine = isRecord(machine) && isPosition(machine['position']) && typeof machine['element'] === 'string';
-  return (machine === undefined || isMachine) && isRecord(texts) && isStringList(Object.values(texts));
+function isTextsByColumn(value: unknown): boolean {
+  return isRecord(value) && isStringList(Object.values(value));
+}
+
+function isRowTexts(value: unknown): value is RowTexts {
+  return isRecord(value) && typeof value['id'] === 'string' && isTextsByColumn(value['texts']);
 }
 
 function isSheetRow(value: unknown): value is SheetRow {
-  return isRecord(value) && isRowChange({ texts: value['otherCells'] ?? {} }) && isRowChange(value);
+  return isRecord(value) && isTextsByColumn(value['otherCells'] ?? {}) && isTextsByColumn(value['texts']);
 }
 
 export function parseFromMachineTable(value: Readonly<Record<string, unknown>>): FromMachineTable | undefined {
   const { type, rows, element, elements, message, title, text, view, note } = value;
   switch (type) {
     case 'change':
-      return Array.isArray(rows) && rows.every(isRowChange) ? { type, rows } : undefined;
+      return Array.isArray(rows) && rows.every(isRowTexts) ? { type, rows } : undefined;
     case 'sheet':
       return Array.isArray(rows) && rows.every(isSheetRow) && typeof note === 'string'
         ? { type, rows, note }
@@ -49,6 +51,7 @@ export function parseFromMachineTable(value: Readonly<Record<string, unknown>>):
       return parseFromEffectsBar(value);
     case 'undo':
     case 'redo':
+    case 'save':
     case 'verdict':
       return { type };
     default:

@@ -242,8 +242,8 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
     );
     this.#queue = performed;
     const { refusal } = (await performed) ?? { refusal: { refused: 'The change could not be made.' } };
-    // The field that would show the reason is gone.
-    if (refusal && id !== this.#current?.id)
+    // The field that would show the reason is gone or hidden.
+    if (refusal && (id !== this.#current?.id || this.#view?.visible !== true))
       void vscode.window.showWarningMessage(`Nothing was changed. ${refusal.refused}`);
     if (!refusal) await this.#postForm();
     this.post({ type: 'done', request, refusal });

@@ -22,6 +22,6 @@ export function registerUndoAndSave({ designs, history, log, server }: Services)
     history.onDidChange(updateContext),
     vscode.workspace.onDidChangeTextDocument(updateContext),
     registerCommand(log, commands.undo, 'undo the change', () => history.undo()),
-    registerCommand(log, commands.save, 'save the design', () => save(designs.pick(undefined))),
+    registerCommand(log, commands.save, 'save the design', (given) => save(designs.pick(given))),
   ];
 }

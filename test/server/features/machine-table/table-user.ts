@@ -5,6 +5,7 @@ import { readDesign, type Design } from '../../../../src/model/design';
 import { textAfter } from '../../../../src/presentation/machine-table/draft';
 import { presentMachineTable } from '../../../../src/presentation/machine-table/table';
 import { withOtherColumns } from '../../../../src/presentation/update/pasted';
+import { RowIds } from '../../../../src/protocol/machine-rows';
 import type { ColumnChoices, FromMachineTable, SheetRow } from '../../../../src/protocol/machine-table';
 import { planTableChange } from '../../../../src/server/features/machine-table/machine-table';
 import { paragraph } from '../../../../src/util/text';
@@ -40,6 +41,7 @@ virtual_machine LAB { host = H1  memory = 2GB  processors = 1 }
 
 export class TableUser {
   readonly sent: FromMachineTable[] = [];
+  readonly #rowIds = new RowIds();
   readonly state = new TableState((message) => this.sent.push(message));
 
   /** `texts` are the files of the design. */
@@ -55,7 +57,8 @@ export class TableUser {
   }
 
   refresh(): void {
-    this.state.receive({ type: 'table', table: presentMachineTable(this.design, this.shown), canUndo: false });
+    const table = presentMachineTable(this.design, this.shown);
+    this.state.receive({ type: 'table', table, ids: this.#rowIds.assign(table.elements), canUndo: false });
   }
 
   /** Answers the edits of the page. */
@@ -64,7 +67,8 @@ export class TableUser {
       if (message.type === 'sheet') this.#applySheet(message.rows, message.note);
       if (message.type !== 'change') continue;
       const { design } = this;
-      const planned = planTableChange(design, message.rows);
+      const rows = this.#rowIds.resolve(message.rows);
+      const planned = 'refused' in rows ? rows : planTableChange(design, rows);
       const edits = 'edits' in planned ? planned.edits : [];
       this.texts = design.documents.map((document) =>
         textAfter(
