@@ -126,6 +126,8 @@ export interface Shape extends Box {
   readonly locations?: readonly string[] | undefined;
   /** For a disk in Storage: the id of the role that it belongs to. */
   readonly roleId?: string | undefined;
+  /** For a row in Storage: where its cells are, in px from its top. */
+  readonly cells?: Pick<Box, 'y' | 'height'> | undefined;
 }
 
 /** What the failure of the selected element does to an element. `partial`: a part of it stays down. */

@@ -62,8 +62,14 @@ export type FromPanel =
   | { readonly type: 'reveal'; readonly id: string }
   /** The role with this id was dropped on the node with this name. */
   | { readonly type: 'drop'; readonly id: string; readonly node: string }
-  /** `from`: the `locations` of the card that was dragged. */
-  | { readonly type: 'dropOnDisk'; readonly id: string; readonly disk: string; readonly from: readonly string[] }
+  /** `from`: the `locations` of the card that was dragged. `node`: the column, if it was dropped into a cell. */
+  | {
+      readonly type: 'dropOnDisk';
+      readonly id: string;
+      readonly disk: string;
+      readonly from: readonly string[];
+      readonly node?: string | undefined;
+    }
   /** Explain the state of the element at the current step of the simulation. */
   | { readonly type: 'why'; readonly id: string }
   /** Start a simulation with an action such as `fail node HostA`, which can have a time, or add it to the one that is shown. */

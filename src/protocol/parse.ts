@@ -115,9 +115,9 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
     case 'select':
       return id === null || typeof id === 'string' ? { type, id } : undefined;
     case 'dropOnDisk': {
-      const { disk, from } = value;
-      if (!isStringList(from)) return undefined;
-      return typeof id === 'string' && typeof disk === 'string' ? { type, id, disk, from } : undefined;
+      const { disk, from, node } = value;
+      if (!isStringList(from) || (node !== undefined && typeof node !== 'string')) return undefined;
+      return typeof id === 'string' && typeof disk === 'string' ? { type, id, disk, from, node } : undefined;
     }
     case 'drop': {
       const { node } = value;

@@ -98,6 +98,8 @@ export type DesignChange =
       readonly others: readonly string[];
       /** The keys of the locations whose files move. Left out: all files. */
       readonly from?: readonly string[] | undefined;
+      /** The node on which the element is to start as well. */
+      readonly node?: string | undefined;
     }
   | { readonly kind: 'dependsOn'; readonly providers: readonly string[] }
   | { readonly kind: 'changeOwner'; readonly node: string }

@@ -31,7 +31,7 @@ describe('the Storage view of six nodes', () => {
     own: { isResized: true, designs: { [name]: design }, settings: { 'files.autoSave': 'afterDelay' } },
   });
 
-  it('moves a virtual machine that is dragged to another volume, and keeps it on its node', async () => {
+  it('moves a virtual machine that is dragged into a cell to its node and its volume', async () => {
     const { page, folder } = window();
     await page.setViewportSize({ width: 1440, height: 900 });
     await openFile(page, name);
@@ -40,16 +40,17 @@ describe('the Storage view of six nodes', () => {
     await before.hover();
     await page.mouse.down();
     await shape(frame, 'disk:CSV3>resource:APP-26').hover({ force: true });
-    await frame.getByText('Move its files to CSV3').waitFor();
+    await frame.getByText('Move it to HV3, and its files to CSV3').waitFor();
     await screenshot(page, 'dragging between cells');
     await page.mouse.up();
     await until(
       'the saved text',
       () => readFileSync(path.join(folder, name), 'utf8'),
-      (text) => text === design.replace('V1\\APP-4.', 'V3\\APP-4.'),
+      (text) =>
+        text === design.replace('V1\\APP-4.', 'V3\\APP-4.').replace('APP-4 { owner = HV5', 'APP-4 { owner = HV3'),
     );
     await before.waitFor({ state: 'detached' });
-    const node = await shape(frame, 'node:HV5').boundingBox();
+    const node = await shape(frame, 'node:HV3').boundingBox();
     const moved = await shape(frame, 'disk:CSV3>resource:APP-4').boundingBox();
     assert.ok(node && moved && node.x <= moved.x && moved.x + moved.width <= node.x + node.width);
   });

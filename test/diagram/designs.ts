@@ -26,6 +26,24 @@ const machine = fc.record({
   off: flag,
 });
 
+/** Long names as companies give them: with a shared prefix, with one that some lack, and without any. */
+export const namings = fc.constantFrom<readonly string[]>(
+  [''],
+  ['FRA-SQL-ERP-', 'FRA-RDS-GATEWAY-'],
+  ['DEFRASQLERP', 'DEFRAEXCHANGE', 'DEFRAHVPRD'],
+  ['PRODUCTION-FRANKFURT-'],
+  ['HAMBURG-DC1-', 'HAMBURG-DC1-', 'HAMBURG-DC1-', 'LEGACY-ARCHIVE-'],
+  ['ACCOUNTING-SERVER-', 'WAREHOUSEMANAGEMENT', 'Zeiterfassung_'],
+);
+
+/** Lengthens the names of nodes and virtual machines, such as N1, V2 and VM3. They take the starts in turn. */
+export function withLongNames(text: string, starts: readonly string[]): string {
+  return text.replaceAll(
+    /(?<![\w/\\-])(?:N|VM?)(\d+)\b/g,
+    (name, at: string) => `${starts[Number(at) % starts.length] ?? ''}${name}`,
+  );
+}
+
 const lines = (...parts: readonly string[]): string => parts.filter((part) => part !== '').join('\n');
 
 /** Random designs, most of them with errors. Diagrams must be drawn for these too. */

@@ -9,7 +9,7 @@ import { observedState } from '../../src/run/observed';
 import { clusterOf, designOf } from '../support/design';
 import { hasFixedCases } from '../support/property-runs';
 import { availabilityGroup, manyAdapters, racks, stretched, switchless, wrongCable } from './cabled-designs';
-import { clusterWith, designs, sitesWith, type ClusterSize } from './designs';
+import { clusterWith, designs, namings, sitesWith, withLongNames, type ClusterSize } from './designs';
 import { diagramAfter, draw, sourceOf, stepsOf, views } from './draw';
 import { examples, exampleText } from './examples';
 import { fitProblems } from './fit';
@@ -113,9 +113,10 @@ describe('nothing is too wide, overlaps, is shortened or is too small', () => {
   );
 
   it('in random designs, most of which have errors', async () => {
-    const cases = [designs, fc.constantFrom(...views), fc.constantFrom(...widths)] as const;
+    const cases = [designs, namings, fc.constantFrom(...views), fc.constantFrom(...widths)] as const;
     await fc.assert(
-      fc.asyncProperty(...cases, async (text, view, width) => {
+      fc.asyncProperty(...cases, async (design, naming, view, width) => {
+        const text = withLongNames(design, naming);
         // A file without a cluster is checked as a part of a design, which leaves out most errors.
         const hasErrors = errorFindings(designOf(`cluster C { }\n${text}`)).length > 0;
         expect(await problemsOf(sourceOf(text), view, width, Infinity, hasErrors)).toEqual([]);

@@ -101,6 +101,8 @@ export function fitProblems({
   const byId = new Map<string | undefined, Shape>(shapes.map((shape) => [shape.id, shape]));
   const written = new Map<string | undefined, string>();
   for (const { shape, text } of texts) written.set(shape, (written.get(shape) ?? '') + text);
+  const [, prefix = ''] = /begin with “(.*)”/.exec(written.get(undefined) ?? '') ?? [];
+  const shortName = (name: string): string => (name.startsWith(prefix) ? name.slice(prefix.length) : name);
   const pairs = overlapping(shapes);
   const frames = new Set(
     pairs.flatMap(([one, other]) => (contains(one, other) ? [one] : contains(other, one) ? [other] : [])),
@@ -122,7 +124,7 @@ export function fitProblems({
     ...texts.filter(({ size }) => !(size >= 11)).map(({ text }) => `"${text}" is too small`),
     ...shapes
       // Drives are named by the node at the top of their column.
-      .filter(({ id, kind, name }) => kind !== 'drives' && written.get(id)?.includes(name) === false)
+      .filter(({ id, kind, name }) => kind !== 'drives' && written.get(id)?.includes(shortName(name)) === false)
       // A narrow cell counts its roles.
       .filter(({ id }) => view !== 'storage' || !/^\d+( VMs?| roles?)?$/.test(written.get(id) ?? ''))
       .map(({ id }) => `the name of ${id} is shortened`),

@@ -6,14 +6,14 @@ import type { Cluster } from '../../src/model/cluster';
 import type { ClusterNode } from '../../src/model/elements';
 import { isConnected } from '../../src/model/networks';
 import { racks, randomCabling } from './cabled-designs';
-import { clusterWith, sitesWith } from './designs';
+import { clusterWith, namings, sitesWith, withLongNames } from './designs';
 import { draw, sourceOf, stepsOf } from './draw';
 import { fitProblems } from './fit';
 import { readCrossings } from './network-crossings';
 
 const view = 'network';
 const widths = fc.constantFrom(460, 540, 900);
-const prefixes = fc.constantFrom('', 'CAMPUS-', 'Production-Datacenter-Frankfurt-');
+const prefixes = fc.constantFrom('', 'CAMPUS-', 'DEFRAPRODUCTION', 'Production-Datacenter-Frankfurt-');
 const upTo = (max: number) => fc.integer({ min: 1, max });
 
 /** Designs whose nodes are alike in a few groups. */
@@ -24,10 +24,10 @@ const regularDesigns = fc.oneof(
 );
 
 /** Random cabling, with nodes in up to five sites. */
-const irregularDesigns = fc.tuple(randomCabling, fc.nat({ max: 5 })).map(([text, sites]) => {
-  if (sites === 0) return text;
+const irregularDesigns = fc.tuple(randomCabling, fc.nat({ max: 5 }), namings).map(([text, sites, naming]) => {
+  if (sites === 0) return withLongNames(text, naming);
   const placed = text.replaceAll(/^node N(\d) \{/gm, (start, at: string) => `${start} site = T${Number(at) % sites}`);
-  return [placed, ...Array.from({ length: sites }, (_, at) => `site T${at}`)].join('\n');
+  return [withLongNames(placed, naming), ...Array.from({ length: sites }, (_, at) => `site T${at}`)].join('\n');
 });
 
 function designedConnections(cluster: Cluster, node: ClusterNode): readonly string[] {

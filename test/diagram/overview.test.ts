@@ -69,7 +69,7 @@ describe('the Overview', () => {
     [lab, ['0s fail node LAB-02'], 'resource:WEB-02', 'from LAB-02'],
     [lab.replace(/monitored *= true/, ''), ['0s fail workload Orders'], 'resource:SQL-01', 'Orders failed'],
     [lab.replace('memory     = 16GB', 'memory     = 60GB'), [], 'resource:BUILD-01', 'cannot start'],
-    [smallDesign(2, ['40@H1', '40@H1']), [], 'resource:V2', 'online, 40 GB, on H2'],
+    [smallDesign(2, ['40@H1', '40@H1']), [], 'resource:V2', 'online, cannot start on H1, on H2'],
     [smallDesign(2, ['40@H1', '40@H1', '40@H1']), [], 'resource:V3', 'cannot start'],
     [lab, ['0s disconnect node LAB-01 from storage Array'], 'storage:Array', 'no path from LAB-01'],
     [lab, ['0s disconnect node LAB-01 from network Cluster'], 'network:Cluster', '2 of 3 nodes'],

@@ -114,7 +114,7 @@ describe('a selection', () => {
     ['network', 'node:H1', 'APP', 'fails: back after', wrongCable],
     ['network', 'node:A', 'SQL', 'fails: back after', office],
     ['storage', 'disk:CSV', 'VM', 'fails: stays down', office],
-    ['storage', 'node:HV1', '10 VMs', 'fails: back after up to', clusterWith({ nodes: 6, machines: 60, volumes: 1 })],
+    ['storage', 'node:HV1', '5 VMs', 'fails: back after up to', clusterWith({ nodes: 16, machines: 80, volumes: 1 })],
     ['storage', 'disk:CSV1', 'VM1', 'fails: stays down', clusterWith({ nodes: 20, machines: 4, volumes: 2 })],
   ] as const)('in %s of %s says about %s: %s', async (view, selected, name, words, text) => {
     const { shapes } = await select(text, view, selected);

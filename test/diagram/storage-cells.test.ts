@@ -28,12 +28,14 @@ describe('a cell of the Storage view', () => {
     [
       { nodes: 6, machines: 6, volumes: 1, prefix: 'FINANCE-' },
       'disk:FINANCE-CSV1>resource:FINANCE-VM1',
-      ['FINANCE-', 'VM1'],
+      ['VM1', '60 GB'],
     ],
-    [{ nodes: 2, machines: 30, volumes: 1 }, 'disk:CSV1>resource:VM1', ['VM1']],
+    [{ nodes: 2, machines: 30, volumes: 1 }, 'disk:CSV1>resource:VM1', ['VM1', '60 GB']],
+    [{ nodes: 2, machines: 120, volumes: 1 }, 'disk:CSV1>resource:VM1', ['VM1']],
+    [{ nodes: 6, machines: 240, volumes: 1 }, 'disk:CSV1>resource:VM1', ['VM1']],
     [{ nodes: 16, machines: 64, volumes: 1 }, 'disk:CSV1>resource:VM1>mark', []],
     [{ nodes: 16, machines: 80, volumes: 1 }, 'merged:disk:CSV1>node:HV1/online', ['5']],
-    [{ nodes: 6, machines: 54, volumes: 1 }, 'merged:disk:CSV1>node:HV1/online', ['9 VMs']],
+    [{ nodes: 6, machines: 300, volumes: 1 }, 'merged:disk:CSV1>node:HV1/online', ['50 VMs']],
   ])('with %j draws %s as %j', async (size, id, texts) => {
     const diagram = await diagramOf(clusterWith(size), { view });
     expect(textsOf(diagram, shapeOf(diagram, id).id)).toEqual(texts);
@@ -91,12 +93,25 @@ describe('a cell of the Storage view', () => {
     expect(textsOf(await diagramAfter(text, actions, { view }), 'marks')).toEqual(expect.arrayContaining(words));
   });
 
+  it('marks a virtual machine that its stated owner cannot start', async () => {
+    const design = clusterWith({ nodes: 2, machines: 2, volumes: 1 }).replace('2TB', '4GB');
+    const diagram = await diagramOf(design, { view });
+    expect(shapeOf(diagram, 'disk:CSV1>resource:VM1').accessibleName).toMatch(/cannot start on HV1.*on HV2/);
+    expect(textsOf(diagram, 'marks')).toContain('cannot start on HV1');
+  });
+
+  it('leaves the name of the owner to the title of its row', async () => {
+    const diagram = await diagramOf(clusterWith({ nodes: 3, machines: 6, volumes: 2 }), { view });
+    expect(textsOf(diagram, 'disk:CSV2').join()).toContain('owner HV2');
+    expect(textsOf(diagram, 'owner:disk:CSV2')).toEqual([]);
+  });
+
   it('counts the roles that have moved apart from the others', async () => {
-    const design = clusterWith({ nodes: 6, machines: 60, volumes: 1 });
+    const design = clusterWith({ nodes: 6, machines: 300, volumes: 1 });
     const { shapes } = await diagramAfter(design, ['0s fail node HV1'], { view });
     const column = shapes.find(({ id }) => id === 'node:HV2')?.x ?? 0;
     const numbers = shapes.filter(({ kind, x }) => kind === 'virtual_machine' && x >= column && x < column + 80);
-    expect(numbers.filter(({ toggle }) => toggle).map(({ name }) => name)).toEqual(['2 VMs', '10 VMs']);
+    expect(numbers.filter(({ toggle }) => toggle).map(({ name }) => name)).toEqual(['10 VMs', '50 VMs']);
   });
 });
 

@@ -4,6 +4,7 @@ import type { Diagram, Shape } from '../../src/diagram/diagram';
 import { ids, machineId } from '../../src/diagram/ids';
 import { stateViewOf } from '../../src/diagram/state-view';
 import type { DiagramSource } from '../../src/diagram/views/input';
+import { namings, withLongNames } from './designs';
 import { contains, draw, shapeOf, sourceOf, stepsOf } from './draw';
 import { fitProblems } from './fit';
 
@@ -20,8 +21,9 @@ const storageDesigns = fc
     machines: fc.array(fc.record({ node: index, volume: index, isOff: fc.boolean() }), { maxLength: 60, size: 'max' }),
     luns: fc.array(fc.record({ node: index, isRestricted: fc.boolean() }), { maxLength: 14 }),
     lacksPath: fc.boolean(),
+    naming: namings,
   })
-  .map(({ nodeCount, nodePrefix, machinePrefix, volumeCount, machines, luns, lacksPath }) => {
+  .map(({ nodeCount, nodePrefix, machinePrefix, volumeCount, machines, luns, lacksPath, naming }) => {
     const nodes = Array.from({ length: nodeCount }, (_, at) => `"${nodePrefix}N${at}"`);
     const nodeAt = (at: number): string => nodes[at % nodeCount] ?? '';
     const reaching = lacksPath && nodeCount > 1 ? `nodes = [${nodes.slice(1).join(', ')}]` : '';
@@ -46,7 +48,12 @@ const storageDesigns = fc
       ),
     ].join('\n');
     const volumes = machines.map(({ volume }) => ids.disk(`CSV${volume % volumeCount}`));
-    return { text, volumes, failures: [`0s fail node ${nodeAt(1)}`, '0s fail disk CSV0'] };
+    const failures = [`0s fail node ${nodeAt(1)}`, '0s fail disk CSV0'];
+    return {
+      text: withLongNames(text, naming),
+      volumes,
+      failures: failures.map((action) => withLongNames(action, naming)),
+    };
   });
 
 /** A design at rest, or at some step of a failure. */

@@ -31,4 +31,25 @@ describe.skipIf(!hasBrowser)('the Storage view in the panel (needs scripts/workb
       isAccepted ? { type: 'dropOnDisk', id, disk, from: [from.toLowerCase()] } : undefined,
     );
   });
+
+  const id = 'resource:WEB-01';
+  const toCsv2 = { type: 'dropOnDisk', id, disk: 'CSV2', from: ['csv1'] };
+
+  it.each([
+    ['CSV2', 'LAB-03', 'Move it to LAB-03, and its files to CSV2', { ...toCsv2, node: 'LAB-03' }],
+    ['CSV2', 'LAB-01', 'Move its files to CSV2', { ...toCsv2, node: 'LAB-01' }],
+    ['CSV1', 'LAB-03', 'Make LAB-03 the owner', { type: 'drop', id, node: 'LAB-03' }],
+    ['CSV1', 'LAB-01', 'Drop it on another node', undefined],
+  ])('takes a virtual machine in the cell of %s and %s', async (disk, node, hint, message) => {
+    const page = await open(exampleText('three-node-lab'), { view: 'storage' });
+    const row = await page.locator(`[data-id="disk:${disk}"]`).boundingBox();
+    const column = await page.locator(`[data-id="node:${node}"]`).boundingBox();
+    if (!row || !column) throw new Error('The cell is not drawn.');
+    await page.locator(`[data-id="disk:CSV1>${id}"]`).hover();
+    await page.mouse.down();
+    await page.mouse.move(column.x + 10, row.y + row.height - 6, { steps: 2 });
+    await page.getByText(hint).waitFor();
+    await page.mouse.up();
+    expect((await lastOf(page, 'dropOnDisk')) ?? (await lastOf(page, 'drop'))).toEqual(message);
+  });
 });

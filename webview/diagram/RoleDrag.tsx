@@ -1,4 +1,4 @@
-/** Dragging a role to another node or, in Storage, a virtual machine to another disk: the state of the drag, and its feedback. */
+/** Dragging a role to another node or, in Storage, a virtual machine to another disk or cell: the state of the drag, and its feedback. */
 
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
@@ -28,13 +28,23 @@ function contains({ x, y, width, height }: Box, point: Point): boolean {
   return point.x >= x && point.x <= x + width && point.y >= y && point.y <= y + height;
 }
 
-function accepts(target: Shape, role: Shape): boolean {
-  if (target.element === undefined) return false;
-  if (target.kind === 'node') return role.moveTargets?.includes(target.element) === true;
-  if (target.roleId !== undefined && target.roleId !== role.element) return false;
-  return (
-    target.kind !== 'witness' && target.kind !== 'passthrough' && !contains(target, role) && !contains(role, target)
-  );
+/** A node, a disk, or the cell of both. */
+interface DropTarget extends Box {
+  readonly node?: Shape | undefined;
+  /** undefined if the files stay where they are. */
+  readonly disk?: Shape | undefined;
+}
+
+function isOtherDisk(shape: Shape, role: Shape): boolean {
+  const { id, kind, roleId = role.element } = shape;
+  if (!id.startsWith(ids.disk('')) || id.includes('>') || roleId !== role.element) return false;
+  return kind !== 'witness' && kind !== 'passthrough' && !contains(shape, role) && !contains(role, shape);
+}
+
+function accepts({ node, disk }: DropTarget, { owner, moveTargets }: Shape): boolean {
+  if (!node || node.name === owner) return disk !== undefined;
+  // A virtual machine in no role can have any host.
+  return node.element !== undefined && (moveTargets?.includes(node.element) ?? true);
 }
 
 /** A simulation cannot move files. */
@@ -46,18 +56,38 @@ export function canDrag(shape: Shape, isSimulating: boolean): boolean {
   return shape.moveTargets !== undefined || canMoveFiles(shape, isSimulating);
 }
 
-/** Returns the nodes, and the disks that can take the files. Those that cover others come first. */
-function targetsOf(diagram: Diagram, { role, headerTop }: RoleDrag, isSimulating: boolean): readonly Shape[] {
+/** Returns the cells of a row in Storage. Its columns have the same width. */
+function cellsOf(row: Shape, nodes: readonly Shape[], disk: Shape | undefined): readonly DropTarget[] {
+  const { cells } = row;
+  const width = row.width / nodes.length;
+  if (!cells) return [];
+  return nodes.map((node, at) => ({
+    x: row.x + at * width,
+    y: row.y + cells.y,
+    width,
+    height: cells.height,
+    node,
+    disk,
+  }));
+}
+
+/** Returns the nodes, and the cells and disks that can take the files. Those that cover others come first. */
+function targetsOf(diagram: Diagram, { role, headerTop }: RoleDrag, isSimulating: boolean): readonly DropTarget[] {
   const { shapes, headerHeight = 0 } = diagram;
-  const nodes = role.moveTargets ? shapes.filter(({ kind }) => kind === 'node') : [];
-  const isDisk = ({ id }: Shape): boolean => id.startsWith(ids.disk('')) && !id.includes('>');
-  const disks = canMoveFiles(role, isSimulating) ? shapes.filter((shape) => isDisk(shape) && accepts(shape, role)) : [];
+  const allNodes = shapes.filter(({ kind }) => kind === 'node');
+  const nodes = role.moveTargets ? allNodes : [];
+  const disks = canMoveFiles(role, isSimulating) ? shapes.filter((shape) => isOtherDisk(shape, role)) : [];
+  const cells = [
+    ...shapes.filter((shape) => contains(shape, role)).flatMap((row) => cellsOf(row, allNodes, undefined)),
+    ...disks.flatMap((disk) => cellsOf(disk, allNodes, disk)),
+  ];
   const inHeader = nodes
     .filter((node) => isInHeader(diagram, node))
-    .map((node) => ({ ...node, y: node.y + headerTop }));
-  const belowHeader = [...disks, ...nodes].map((shape) => {
-    const y = Math.max(shape.y, headerTop + headerHeight);
-    return { ...shape, y, height: shape.y + shape.height - y };
+    .map((node) => ({ ...node, y: node.y + headerTop, node }));
+  const titles = disks.map((disk) => ({ ...disk, height: disk.cells?.y ?? disk.height, disk }));
+  const belowHeader = [...cells, ...titles, ...nodes.map((node) => ({ ...node, node }))].map((target) => {
+    const y = Math.max(target.y, headerTop + headerHeight);
+    return { ...target, y, height: target.y + target.height - y };
   });
   return [...inHeader, ...belowHeader.filter(({ height }) => height > 0)];
 }
@@ -79,8 +109,9 @@ export function useRoleDrag(
     const id = role.element;
     if (!target || !accepts(target, role) || id === undefined) return;
     scrolling.stayFor(id);
-    if (target.kind === 'node') send({ type: 'drop', id, node: target.name });
-    else send({ type: 'dropOnDisk', id, disk: target.name, from: role.locations ?? [] });
+    const node = target.node?.name;
+    if (target.disk) send({ type: 'dropOnDisk', id, disk: target.disk.name, from: role.locations ?? [], node });
+    else if (node !== undefined) send({ type: 'drop', id, node });
   };
   const press = (down: PointerEvent, drawing: Element, role: Shape): void => {
     const dragAt = ({ clientX, clientY }: PointerEvent): RoleDrag => {
@@ -111,14 +142,14 @@ function describeTargets(role: Shape, isSimulating: boolean): string {
 }
 
 /** Says what a release of the pointer would do. */
-function describeDrop(role: Shape, target: Shape | undefined, isSimulating: boolean): string {
-  if (!target) return describeTargets(role, isSimulating);
-  const { kind, name, element, state = 'up' } = target;
-  if (kind !== 'node') return `Move its files to ${name}`;
-  if (name === role.owner) return describeTargets(role, isSimulating);
+function describeDrop(role: Shape, target: DropTarget | undefined, isSimulating: boolean): string {
+  if (!target?.node || target.node.name === role.owner)
+    return target?.disk ? `Move its files to ${target.disk.name}` : describeTargets(role, isSimulating);
+  const { name, element, state = 'up' } = target.node;
   if (element === undefined) return 'Unfold these nodes first';
-  if (accepts(target, role)) return isSimulating ? `Move to ${name}` : `Make ${name} the owner`;
-  return state === 'up' ? `${name} is not a possible owner` : `${name} is ${state}`;
+  if (!accepts(target, role)) return state === 'up' ? `${name} is not a possible owner` : `${name} is ${state}`;
+  if (target.disk) return `Move it to ${name}, and its files to ${target.disk.name}`;
+  return isSimulating ? `Move to ${name}` : `Make ${name} the owner`;
 }
 
 interface DragFeedbackProps {
@@ -127,7 +158,7 @@ interface DragFeedbackProps {
   readonly isSimulating: boolean;
 }
 
-/** Outlines the nodes or disks that can take the role, and draws a card at the pointer. */
+/** Outlines the nodes, disks and cells that can take the role, and draws a card at the pointer. */
 export function DragFeedback({ diagram, drag, isSimulating }: DragFeedbackProps): VNode {
   const { role, pointer } = drag;
   const targets = targetsOf(diagram, drag, isSimulating);
@@ -143,8 +174,8 @@ export function DragFeedback({ diagram, drag, isSimulating }: DragFeedbackProps)
       <rect class="origin" {...boxOf(role)} />
       {targets
         .filter((shape) => accepts(shape, role))
-        .map((node) => (
-          <rect key={node.id} class={node === hovered ? 'target hovered' : 'target'} {...boxOf(node)} />
+        .map((target, index) => (
+          <rect key={index} class={target === hovered ? 'target hovered' : 'target'} {...boxOf(target)} />
         ))}
       <g class={hovered && accepts(hovered, role) ? 'card accepted' : 'card'} transform={`translate(${x} ${y})`}>
         <rect width={width} height={height} rx={6} />

@@ -53,6 +53,8 @@ export interface NameList {
   readonly elements: () => readonly { readonly id: string; readonly name: string }[];
   /** The names that have the effect of the card, if not all do. They come first. */
   readonly marked?: ReadonlySet<string>;
+  /** Returns a name as it is drawn. */
+  readonly shorten?: (name: string) => string;
 }
 
 /** The content of a shape, before it has a size and a place. */
@@ -66,6 +68,8 @@ export interface Card {
   readonly list?: NameList | undefined;
   readonly kind: ShapeKind;
   readonly name: string;
+  /** If `name` leaves out a prefix. */
+  readonly wholeName?: string | undefined;
   readonly detail?: string | undefined;
   readonly detailColor?: ColorRole | undefined;
   /**
@@ -85,6 +89,7 @@ export interface Card {
   readonly owner?: Shape['owner'];
   readonly locations?: Shape['locations'];
   readonly roleId?: Shape['roleId'];
+  readonly cells?: Shape['cells'];
   readonly emphasis?: 'marked' | 'dimmed' | 'warned' | 'proposed' | undefined;
   /** What the failure of the selected element would do. It is painted in place of the state. */
   readonly effect?: Effect | undefined;
@@ -97,6 +102,8 @@ export interface TextLine extends TextStyle {
   readonly isDetail: boolean;
   /** In a list: how many characters the marked names take. */
   readonly markedLength?: number;
+  /** In a list: the text with whole names. */
+  readonly wholeText?: string;
   readonly detail?: string | undefined;
 }
 
@@ -201,10 +208,11 @@ export function withListLines(card: Card, maxLines: number): Card {
 
 /** Fills the lines of a list with whole names. The detail of the last line counts the others. */
 function fillList(
-  { names, count, maxLines, marked }: NameList,
+  { names, count, maxLines, marked, shorten = (name) => name }: NameList,
   width: number,
-): readonly Pick<TextLine, 'text' | 'detail' | 'markedLength'>[] {
-  const widthOf = (row: readonly string[]): number => textWidth(`${row.join(', ')},`, detailStyle);
+): readonly Pick<TextLine, 'text' | 'wholeText' | 'detail' | 'markedLength'>[] {
+  const textOf = (row: readonly string[]): string => row.map(shorten).join(', ');
+  const widthOf = (row: readonly string[]): number => textWidth(`${textOf(row)},`, detailStyle);
   const rows: string[][] = [];
   for (const name of names) {
     const row = rows.at(-1);
@@ -222,8 +230,9 @@ function fillList(
   }
   if (rows.flat().length === 0) return [];
   return rows.map((row, index) => ({
-    text: row.join(', ') + (rows[index + 1]?.length ? ',' : ''),
-    markedLength: row.filter((name) => marked?.has(name)).join(', ').length,
+    text: textOf(row) + (rows[index + 1]?.length ? ',' : ''),
+    wholeText: row.join(', ') + (rows[index + 1]?.length ? ',' : ''),
+    markedLength: textOf(row.filter((name) => marked?.has(name))).length,
     detail: isComplete || index < rows.length - 1 ? undefined : more(),
   }));
 }

@@ -23,11 +23,11 @@ function elementsOf(card: PlacedCard): readonly { readonly id: string }[] {
 }
 
 function accessibleName(card: PlacedCard, findings: FindingCount | undefined): string {
-  const { kind, name, state, detail, description } = card;
+  const { kind, wholeName: name = card.name, state, detail, description } = card;
   const problems = findings && countOf(findings.count, findings.severity === 'info' ? 'note' : findings.severity);
   const title = card.element === undefined || card.style === 'cell' ? name : `${kindNames[kind]} ${name}`;
   const listed = card.text?.list?.lines
-    .flatMap((line) => [line.text, line.detail])
+    .flatMap((line) => [line.wholeText, line.detail])
     .filter(Boolean)
     .join(' ');
   const effect = card.effect && describeEffect(card.effect);
@@ -87,7 +87,7 @@ export function paint(
       if (own) findings = addFindings(findings, own);
       isMatch ||= matches.has(one.id);
     }
-    const { kind, name, state, toggle, x, y } = card;
+    const { kind, wholeName: name = card.name, state, toggle, x, y } = card;
     const box = { x, y, width: card.width, height: card.height };
     const described = accessibleName(card, findings);
     shapes.push({
@@ -107,6 +107,7 @@ export function paint(
       owner: card.owner,
       locations: card.locations,
       roleId: card.roleId,
+      cells: card.cells,
       ...box,
     });
     const isSelected = selected !== undefined && card.element === selected && elementsOf(card).length > 0;

@@ -6,7 +6,7 @@ import type { Card } from '../layout/card';
 import type { ViewInput } from './input';
 import { roleElementsOf } from './roles';
 
-const maxRolesInImage = 100;
+export const maxRolesInImage = 100;
 
 type Named = readonly { readonly name: string }[];
 

@@ -65,6 +65,8 @@ export interface ViewInput {
   /** The same for the elements whose failure is previewed. */
   readonly previewed: ReadonlySet<string>;
   readonly afterFailure?: AfterFailure | undefined;
+  /** The start of the names of nodes and roles, if the view leaves it out. */
+  readonly omittedPrefix?: string | undefined;
   readonly matches: ReadonlySet<string>;
   /** Ids that leave their merged cards. */
   readonly pinned: ReadonlySet<string>;

@@ -102,8 +102,14 @@ function mayChange({ group, machines }: RoleInfo, node: string | undefined, chan
   );
 }
 
-function problemOf({ machines }: RoleInfo, status: Status, { source, statuses }: ViewInput): string | undefined {
-  if (!source.run) return status.service === 'unavailable' && status.reason !== 'cut_off' ? 'cannot start' : undefined;
+/** Says that a role does not start at all, or not on the owner that the design states. */
+function problemAtStart({ group }: RoleInfo, node: string | undefined, status: Status, cluster: Cluster) {
+  if (status.service === 'unavailable') return status.reason === 'cut_off' ? undefined : 'cannot start';
+  const stated = group?.guestCluster === undefined ? cluster.nodes.get(group?.values.owner?.key) : undefined;
+  return stated && stated.name !== node && status.service !== 'off' ? `cannot start on ${stated.name}` : undefined;
+}
+
+function problemInRun({ machines }: RoleInfo, status: Status, { statuses }: ViewInput): string | undefined {
   for (const { workloads } of isImpaired(status) ? [] : machines) {
     const failed = workloads.find((workload) => statuses.services.ofWorkload(workload).reason === 'failed');
     if (failed) return `${failed.name} failed`;
@@ -137,7 +143,7 @@ export function roleOf(element: Group | VirtualMachine, input: ViewInput): Role 
   const info = roleInfoOf(element);
   const node = nodeOf(info, stateView);
   const status = element.kind === 'group' ? statuses.services.ofRole(element) : statuses.services.ofMachine(element);
-  const problem = problemOf(info, status, input);
+  const problem = run ? problemInRun(info, status, input) : problemAtStart(info, node, status, input.cluster);
   const firstNode = run?.changing.has(element.key) && initialView ? nodeOf(info, initialView) : node;
   return {
     id: info.id,

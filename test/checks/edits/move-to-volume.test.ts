@@ -85,4 +85,16 @@ describe('a drag from one disk', () => {
     expect(plan).toMatchObject({ summary: 'Moved some files of A to Two.' });
     expect(JSON.stringify(plan)).not.toContain('log.vhdx');
   });
+
+  it.each([
+    ['group A { owner = N1  virtual_machine A { vhd "E:/a.vhdx" } }', 'resource:A', 'N2', 2],
+    ['group A { owner = N1  virtual_machine A { vhd "E:/a.vhdx" } }', 'resource:A', 'N1', 1],
+    ['group A { preferred_owners = [N2]  virtual_machine A { vhd "E:/a.vhdx" } }', 'resource:A', 'N2', 1],
+    ['virtual_machine A { host = N1  vhd "E:/a.vhdx" }', 'virtual_machine:A', 'N2', 2],
+    ['group A { virtual_machine A { vhd "E:/a.vhdx" } }', 'resource:A', 'Gone', undefined],
+  ])('into a cell changes `%s` (%s) for the node %s with %s edits', (role, id, node, count) => {
+    const design = designOf(`${hardware}node N1\nnode N2\n${role}`);
+    const plan = planChange(design, id, { kind: 'moveToVolume', volume: 'Two', others: [], node }, () => 1);
+    expect('files' in plan ? plan.files.flatMap(({ edits }) => edits).length : undefined).toBe(count);
+  });
 });

@@ -66,6 +66,7 @@ function mergedCard({ id, members, toggle }: MergedEntry<Column>, input: ViewInp
     ...card,
     id,
     element: undefined,
+    wholeName: undefined,
     members,
     toggle,
     name: formatCount(members.length, card.kind),

@@ -7,6 +7,7 @@ import { pathNetworksOf } from '../../../model/networks';
 import { cardBlock, cardGrid, stack, type LayoutBlock } from '../../layout/blocks';
 import { legend } from '../../layout/legend';
 import { hasCabling } from '../../links';
+import { abbreviated, prefixNote, prefixOfDesign } from '../abbreviation';
 import { deviceCard } from '../elements';
 import { someNames } from '../image-names';
 import type { View, ViewInput } from '../input';
@@ -14,7 +15,7 @@ import { linkCards, shownLinks } from '../overview/sites';
 import { rolesOf } from '../roles';
 import { withEffect, withEffectColors, type PreviewInput } from '../selection';
 import { busesOf, type Bus } from './buses';
-import { columnsOf } from './columns';
+import { columnsOf, type Column } from './columns';
 import { gridBlock, type Grid } from './grid';
 import { arrangeColumns, type ColumnGroup } from './groups';
 import { maxLinkedSites } from './headings';
@@ -22,7 +23,10 @@ import { networkLegend } from './legend';
 import { captionedLine, fittedCard, roleLines } from './roles';
 import { summarizeCabling, summarizeNetworks } from './summary';
 import { uplinksOf, uplinksWidth } from './uplinks';
-import { fitsWidth } from './widths';
+import { countNamedNodes, fitsWidth } from './widths';
+
+/** More nodes share their columns, however short their names are. */
+const maxAbbreviatedNodes = 16;
 
 /** Of the direct cables of merged nodes, only those of the first are drawn. */
 function shownBuses(buses: readonly Bus[], groups: readonly ColumnGroup[]): readonly Bus[] {
@@ -52,6 +56,22 @@ function unknownStorageNote(input: ViewInput): LayoutBlock | undefined {
   return legend([{ text }], input.width);
 }
 
+/** Arranges the columns within `width`. The prefix of the nodes is left out if more of their names then fit. */
+function fitColumns(columns: readonly Column[], buses: readonly Bus[], width: number, input: PreviewInput) {
+  const arrangeWithout = (omittedPrefix?: string) => {
+    const named = columns.map((column) =>
+      column.card.kind === 'node' ? { ...column, card: abbreviated(column.card, { omittedPrefix }) } : column,
+    );
+    const arrangement = arrangeColumns(named, (groups) => fitsWidth(buses, groups, width), input);
+    return { ...arrangement, omittedPrefix, namedNodes: countNamedNodes(buses, arrangement.groups, width) };
+  };
+  const whole = arrangeWithout();
+  const { length } = input.cluster.nodes.all;
+  const prefix = whole.namedNodes < length && length <= maxAbbreviatedNodes ? prefixOfDesign(input.cluster) : undefined;
+  const short = prefix === undefined ? whole : arrangeWithout(prefix);
+  return short.namedNodes > whole.namedNodes ? short : whole;
+}
+
 /** Builds the Network view. */
 export function networkView(input: PreviewInput): View {
   const { cluster, width } = input;
@@ -60,8 +80,8 @@ export function networkView(input: PreviewInput): View {
   if (buses.length === 0) return { block: legend([{ text: `${sentence.lead}.` }], width), sentence };
   const roles = rolesOf(input);
   const uplinks = uplinksOf(buses, input);
-  const fits = (groups: readonly ColumnGroup[]): boolean => fitsWidth(buses, groups, width - uplinksWidth(uplinks));
-  const { groups, unfolded } = arrangeColumns(columnsOf(buses, roles, input), fits, input);
+  const columns = columnsOf(buses, roles, input);
+  const { groups, unfolded, omittedPrefix } = fitColumns(columns, buses, width - uplinksWidth(uplinks), input);
   const links = shownLinks(input).map((link) => ({ ...link, card: withEffect(link.card, input) }));
   const areLinksDrawn = input.sites.length <= maxLinkedSites;
   const grid: Grid = { buses: shownBuses(buses, groups), groups, uplinks, siteLinks: areLinksDrawn ? links : [] };
@@ -69,6 +89,7 @@ export function networkView(input: PreviewInput): View {
   const picture = stack([...folds, gridBlock(grid, input)], 4);
   const below = stack(
     [
+      prefixNote(['node'], { ...input, omittedPrefix }),
       outsideLine(input),
       areLinksDrawn ? undefined : cardGrid(linkCards(links, input), width),
       ...roleLines(roles, input),

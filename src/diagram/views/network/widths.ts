@@ -103,6 +103,14 @@ export function fitsWidth(buses: readonly Bus[], groups: readonly ColumnGroup[],
   return Math.max(forWords, forAdapters) + (parts.length - 1) * columnGap <= width;
 }
 
+/** Counts the nodes that have a column of their own, with their name on one line. */
+export function countNamedNodes(buses: readonly Bus[], groups: readonly ColumnGroup[], width: number): number {
+  const [, ...widths] = shareWidth(buses, groups, width);
+  const heads = groups.flatMap(({ columns }) => columns.map(headOf));
+  return heads.filter((head, at) => head.kind === 'node' && !head.toggle && nameWidth(head) <= (widths[at] ?? 0))
+    .length;
+}
+
 /** Returns the width of the cards of the lines, followed by that of each column. */
 export function shareWidth(buses: readonly Bus[], groups: readonly ColumnGroup[], width: number): readonly number[] {
   const parts = widthsOfParts(buses, groups);

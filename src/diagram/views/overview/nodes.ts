@@ -24,13 +24,14 @@ import { moveArrows, type MoveEnd } from '../../layout/moves';
 import { label } from '../../paint/marks';
 import { worstState } from '../../paint/states';
 import { mergeEffects } from '../../preview';
+import { abbreviated, prefixOfDesign, withoutPrefix } from '../abbreviation';
 import { elementCard } from '../elements';
 import type { ViewInput } from '../input';
 import { linkedSites, type ShownLink } from './sites';
 import { quorumNotes, statusLine } from './status';
 import { hasReplicaLines, isAvailabilityGroupRole, isOnEveryNode, secondaryCards } from '../replicas';
 import { withRoleEffect, type PreviewInput } from '../selection';
-import { namesBehindCount } from '../image-names';
+import { maxRolesInImage, namesBehindCount } from '../image-names';
 import {
   changedFirst,
   isRoleAffected,
@@ -131,7 +132,9 @@ function secondariesOf({ id, members }: MergedEntry<NodeWithRoles>, input: Previ
   const nodes = members.map(({ node }) => node);
   // They are lost with their node, even if their role keeps running.
   const effect = mergeEffects(members.map((host) => input.preview?.effects.get(host.id)));
-  return secondaryCards(nodes, members[0].spreadRoles, id, input).map((card) => ({ ...card, effect }));
+  return secondaryCards(nodes, members[0].spreadRoles, id, input).map((card) =>
+    abbreviated({ ...card, effect }, input),
+  );
 }
 
 function mergeNodes(
@@ -187,6 +190,24 @@ export function roleEntries(
   });
 }
 
+/** Returns the prefix to leave out of the names: if one would wrap or, in the panel, if more nodes then fit side by side. */
+export function prefixToOmit({ cluster, options, width }: ViewInput, roles: readonly Role[]): string | undefined {
+  const nodes = cluster.nodes.all.map(({ name }): Card => ({ id: '', kind: 'node', name, style: 'frame' }));
+  const named = roles.length > maxRolesInImage ? [] : roles;
+  const nodeWidthWithout = (prefix?: string): number => {
+    const widthOf = (card: Card): number => wordWidth({ ...card, name: withoutPrefix(card.name, prefix) });
+    return Math.max(minNodeWidth, ...nodes.map(widthOf), ...named.map(({ info }) => widthOf(info) + 2 * padding));
+  };
+  const whole = nodeWidthWithout();
+  if (whole === minNodeWidth) return undefined;
+  const prefix = prefixOfDesign(cluster);
+  const short = nodeWidthWithout(prefix);
+  const columnsOf = (nodeWidth: number): number => columnsFor(nodes.length, width - 2 * padding, nodeWidth, padding);
+  const wraps = whole > Math.max(maxNameWidth, width / nodes.length);
+  const gainsColumn = options.isImage !== true && columnsOf(short) > columnsOf(whole);
+  return short < whole && (wraps || gainsColumn) ? prefix : undefined;
+}
+
 /** A site, a rack or a node. `minWidth` is the width of one column of nodes in it. */
 interface Part extends Terminal {
   readonly minWidth: number;
@@ -215,7 +236,8 @@ export function nodeArea(
   const cardOf = (entry: MergedEntry<Role>, width: number): Card => {
     const isFolded = (entry.members[0].isAffected ? folding.affectedRoles : folding.storage) === true;
     const lines = isFolded || input.options.isImage === true ? 0 : listLines;
-    const card = isGhost(entry.members[0]) ? ghostCard(entry) : withListLines(movableRoleCard(entry, input), lines);
+    const whole = isGhost(entry.members[0]) ? ghostCard(entry) : withListLines(movableRoleCard(entry, input), lines);
+    const card = abbreviated(whole, input);
     const isMachine = card.kind === 'virtual_machine';
     if (card.kind === 'availability_group' && hasReplicaLines(input)) return primaryLine(card);
     if (entry.members[0].problem !== undefined) return card;
@@ -249,14 +271,17 @@ export function nodeArea(
           state,
           style: 'frame',
         }
-      : { ...elementCard(id, 'node', name, state), detail: memory, detailPlace: 'behind', style: 'frame' };
+      : abbreviated(
+          { ...elementCard(id, 'node', name, state), detail: memory, detailPlace: 'behind', style: 'frame' },
+          input,
+        );
     // A role that has moved within a merged card has not left it.
     const isHere = (role: Role): boolean => !isGhost(role) || !members.some((host) => host.name === role.node);
     const roles = toggle?.unfolded === true ? [] : members.flatMap((host) => host.roles).filter(isHere);
     const named =
       roles.length > (folding.namedRoles ?? maxRolesInColumn)
         ? []
-        : roles.map(({ info }) => wordWidth(info) + 2 * padding);
+        : roles.map(({ info }) => wordWidth(abbreviated(info, input)) + 2 * padding);
     const blockOf = (width: number): LayoutBlock => {
       if (toggle?.unfolded === true) return frame(card, width, stack([], 0));
       const inner = width - 2 * padding;
@@ -264,7 +289,10 @@ export function nodeArea(
       const fitting = source.run ? 1 : Math.max(1, Math.floor(inner / (minRoleWidth + roleGap)));
       const entries = roleEntries(roles, input, id, fitting, folding);
       shown.set(id, entries);
-      const widest = entries.reduce((max, { members: [{ info }] }) => Math.max(max, nameWidth(info)), minRoleWidth);
+      const widest = entries.reduce(
+        (max, { members: [{ info }] }) => Math.max(max, nameWidth(abbreviated(info, input))),
+        minRoleWidth,
+      );
       const count = entries.length > maxRolesInColumn ? entries.length : 1;
       const columns = Math.min(fitting, columnsFor(count, inner, Math.min(maxNameWidth, widest), roleGap));
       const detailPlace = folding.secondLines === true ? 'behind' : 'below';

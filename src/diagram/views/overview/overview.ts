@@ -24,6 +24,7 @@ import {
   type LineStyle,
 } from '../../layout/blocks';
 import type { Card } from '../../layout/card';
+import { prefixNote } from '../abbreviation';
 import { deviceCard, elementCard, networkCard, networkRoles } from '../elements';
 import { margins, viewInputOf, type View, type ViewInput } from '../input';
 import { networkChanges } from '../network-changes';
@@ -32,6 +33,7 @@ import {
   foldingAtRest,
   nodesWithRoles,
   nodeArea,
+  prefixToOmit,
   roleEntries,
   type Folding,
   type NodeWithRoles,
@@ -283,6 +285,7 @@ function layOut(
   const devices = cardGrid(deviceCards(input, folding), width);
   const whole = stack(
     [
+      prefixNote(['node', 'role'], input),
       devices,
       connected,
       destinationArea(input, folding),
@@ -337,10 +340,11 @@ function summarize(
 }
 
 /** Returns a function that lays out the Overview with a folding. */
-function prepare(input: PreviewInput) {
-  const roles = rolesOf(input);
+function prepare(given: PreviewInput) {
+  const roles = rolesOf(given);
+  const input = { ...given, omittedPrefix: prefixToOmit(given, roles) };
   const hosts = nodesWithRoles(input, roles);
-  return { roles, hosts, layOut: (folding: Folding) => layOut(input, roles, hosts, folding) };
+  return { input, roles, hosts, layOut: (folding: Folding) => layOut(input, roles, hosts, folding) };
 }
 
 /** A cluster with more nodes does not fit anyway, so no time is spent on trying. */
@@ -354,7 +358,7 @@ function fit(input: PreviewInput, now: ReturnType<typeof prepare>): LayoutBlock 
   const { height } = options;
   const canFit = now.hosts.length <= maxNodesToFit;
   if (!source.run && canFit && options.isImage !== true)
-    return now.layOut(foldingAtRest(now.hosts, shownLinks(input), input));
+    return now.layOut(foldingAtRest(now.hosts, shownLinks(input), now.input));
   if (!source.run || height === undefined) return now.layOut({});
   if (!canFit) return now.layOut({ networks: true, untouched: true, secondLines: true, storage: true });
   // The end of the run has to fit too, so that most steps have the same layout.

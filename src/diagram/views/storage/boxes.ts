@@ -14,6 +14,7 @@ import { stateLook, worstState } from '../../paint/states';
 import { textWidth, wrapText } from '../../paint/text';
 import { panelInk as ink, type ColorRole } from '../../paint/theme';
 import { element } from '../../paint/tree';
+import { abbreviated } from '../abbreviation';
 import { countDisks, elementCard, type OwnedDisk } from '../elements';
 import { countedInImage, namesBehindCount, someNames } from '../image-names';
 import { isOff, movableRoleCard, roleNoun, stateDetail } from '../roles';
@@ -231,7 +232,8 @@ function headingOf(group: DiskGroup, input: StorageInput): Card {
       detailColor: 'accent-text',
     };
   }
-  const card = movableRoleCard({ id: `${id}>${role.id}`, members: [role], toggle: undefined }, input);
+  const entry = { id: `${id}>${role.id}`, members: [role], toggle: undefined } as const;
+  const card = abbreviated(movableRoleCard(entry, input), input);
   const state = !input.source.run && card.state === 'online' ? undefined : card.state;
   const locations = group.disks.map(({ disk }) => disk.key);
   return { ...card, ...common, state, locations, detail: card.detailColor && card.detail };
@@ -268,7 +270,7 @@ export function diskBox(entry: MergedEntry<DiskGroup>, width: number, fullWidth:
   if (entry.toggle) {
     const card = countedInImage(mergedCard(entry, input), input);
     const roles = entry.members.flatMap(({ role }) => role ?? []);
-    return { block: cardBlock(markRoleCard(card, roles, input), width), files: [] };
+    return { block: cardBlock(abbreviated(markRoleCard(card, roles, input), input), width), files: [] };
   }
   const heading = withEffect(headingOf(entry.members[0], input), input);
   const [firstDisk] = entry.members[0].disks;

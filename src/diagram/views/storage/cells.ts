@@ -20,7 +20,7 @@ import type { Matrix, StorageRow } from './matrix';
 import { nameOrCount, type StorageInput } from './ownership';
 import { restrictionsOf, type Restriction } from './restrictions';
 import { nameInCell, numberOf, signsKeyOf, squareOf } from './role-labels';
-import { cellInset, nameGap, nameWidthIn } from './row-form';
+import { cellInsets, nameGap, nameWidthIn } from './row-form';
 
 /** More roles of a cell are a number. */
 const maxSquares = 4;
@@ -88,7 +88,7 @@ export function ownerFrame(
   return element('rect', { ...box, ...line, fill: fill ? ink(fill) : 'none', 'fill-opacity': 0.6 });
 }
 
-/** A line of words at the top of a cell, and the sign that a narrow cell has without them. */
+/** A line of words at the top of a cell, and the sign that a cell has without them. */
 interface Heading extends LegendItem {
   /** The wordings, the longest first. */
   readonly choices: readonly string[];
@@ -106,7 +106,8 @@ function ownerHeading(cell: Cell, row: StorageRow): Heading | undefined {
   return {
     text: look.words,
     sign: (x, y) => ownerFrame(x - 9, y - 6, 18, 12, look),
-    choices: ownsPart ? [`owns ${nameOrCount(owned)}`, `owns ${formatNumber(owned.length)}`] : [look.words],
+    // The title of the row names an owner of all its disks.
+    choices: ownsPart ? [`owns ${nameOrCount(owned)}`, `owns ${formatNumber(owned.length)}`] : [],
     color: look.color,
     description:
       owned.length > 0
@@ -180,14 +181,14 @@ function cellCard(cell: Cell, row: StorageRow, name: string, description: string
 
 function cellBlock(cell: Cell, row: StorageRow, width: number, matrix: Matrix): LayoutBlock {
   const hasSquares = matrix.form.content === 'squares';
-  const inset = hasSquares ? frameInset : cellInset;
+  const insets = hasSquares ? { left: frameInset, right: frameInset } : cellInsets;
   const headings = [ownerHeading(cell, row), restrictionHeading(cell)].filter((heading) => heading !== undefined);
   const shown = headings.flatMap((heading) => {
-    const words = heading.choices.find((text) => textWidth(text, headingStyle) <= width - 2 * cellInset);
-    if (words === undefined || heading.isHatched) matrix.cellSigns.set(heading.text, heading);
+    const words = heading.choices.find((text) => textWidth(text, headingStyle) <= width - 2 * cellInsets.left);
+    if (words === undefined || heading.isHatched) matrix.signs.set(heading.text, heading);
     return words === undefined ? [] : { words, color: heading.color };
   });
-  const roles = rolesBlock(cell, row, width - 2 * inset, matrix);
+  const roles = rolesBlock(cell, row, width - insets.left - insets.right, matrix);
   const rolesTop = verticalInset + shown.length * lineHeight;
   const isEmpty = headings.length === 0 && cell.roles.length === 0;
   const ownHeight = isEmpty ? 0 : Math.max(rolesTop + roles.height, verticalInset + lineHeight) + verticalInset;
@@ -201,7 +202,7 @@ function cellBlock(cell: Cell, row: StorageRow, width: number, matrix: Matrix): 
         height: height - 2 * frameInset,
       };
       const look = frameLookOf(cell);
-      const textX = hasSquares ? box.width / 2 : cellInset - frameInset;
+      const textX = hasSquares ? box.width / 2 : insets.left - frameInset;
       const anchor = hasSquares ? 'middle' : undefined;
       const marks = [
         ...(look ? [ownerFrame(0, 0, box.width, box.height, look)] : []),
@@ -214,7 +215,7 @@ function cellBlock(cell: Cell, row: StorageRow, width: number, matrix: Matrix): 
       const card = cellCard(cell, row, shown[0]?.words ?? first.text, description);
       canvas.cards.push({ ...card, ...box, text: undefined, marks });
     }
-    roles.place(canvas, x + inset, y + rolesTop);
+    roles.place(canvas, x + insets.left, y + rolesTop);
   };
   return { width, height: ownHeight, place };
 }

@@ -4,7 +4,7 @@ import type { Cluster } from '../../../model/cluster';
 import { isPool } from '../../../model/pools';
 import { siteOf } from '../../../model/sites';
 import { groupBy } from '../../../util/arrays';
-import { formatCount, formatNumber } from '../../../util/text';
+import { formatCount } from '../../../util/text';
 import { ids } from '../../ids';
 import { formatNameRange } from '../../labels';
 import { frame, markBlock, row as sideBySide, space, stack, type LayoutBlock } from '../../layout/blocks';
@@ -15,22 +15,18 @@ import { stateGlyph } from '../../paint/states';
 import { textWidth, wrapName } from '../../paint/text';
 import { panelInk as ink } from '../../paint/theme';
 import { element, type Tree } from '../../paint/tree';
-import { elementCard, hasWorkingPath, ownerAfterFailure, type OwnedDisk } from '../elements';
+import { abbreviated } from '../abbreviation';
+import { elementCard, ownerAfterFailure, type OwnedDisk } from '../elements';
 import { markedState, type ViewInput } from '../input';
 import { stateDetail } from '../roles';
 import { withEffect } from '../selection';
 import { ownerFrame } from './cells';
-import { boxGap, matrixInset, type StorageColumns } from './columns';
+import { boxGap, matrixInset, narrowGap, type StorageColumns } from './columns';
 import type { Matrix } from './matrix';
 import type { StorageInput } from './ownership';
 
-/** Between the nodes and the first storage. */
-export const headGap = 14;
-/** From this width on, a node has an icon, and its text wraps. */
-const minWideHead = 138;
 /** A narrower node does not break its name into two lines. */
 const minWrappingHead = 70;
-const narrowGap = 2;
 const glyphWidth = 16;
 const nameStyle = { ...detailStyle, bold: true } as const;
 
@@ -63,9 +59,9 @@ function headsOf(input: StorageInput): readonly Head[] {
       detailPlace: 'below',
       style: 'frame',
     };
-    const card = withEffect({ ...plain, ...stateDetail(state) }, input);
-    const shorter =
-      card.detail === plain.detail ? [`${verb} ${formatCount(count, 'disk')}`, `${verb} ${formatNumber(count)}`] : [];
+    const card = abbreviated(withEffect({ ...plain, ...stateDetail(state) }, input), input);
+    const counted = count === 0 ? after : formatCount(count, 'disk');
+    const shorter = card.detail === plain.detail ? [`${verb} ${counted}`, counted] : [];
     return { card, count, details: [card.detail ?? '', ...shorter] };
   });
 }
@@ -92,12 +88,12 @@ function paintHeadDetail({ card, count, details }: Head, width: number, y: numbe
   }
   if (look && look.glyph !== 'online') {
     const sign = (x: number, middle: number): Tree => stateGlyph(look, x - 7, middle - 7, ink);
-    if (!card.effect) matrix.stateSigns.set(look.word, { text: look.word, sign });
+    if (!card.effect) matrix.signs.set(look.word, { text: look.word, sign });
     return [sign(width / 2, y)];
   }
   if (count === 0 || textWidth(String(count), detailStyle) > width) return [];
   const text = 'disks that a node owns';
-  matrix.cellSigns.set(text, { text, sign: (x, middle) => ownedCount(2, x, middle) });
+  matrix.signs.set(text, { text, sign: (x, middle) => ownedCount(2, x, middle) });
   return [ownedCount(count, width / 2, y)];
 }
 
@@ -155,38 +151,15 @@ function locationLabels(edges: readonly number[], { cluster, width }: ViewInput)
   );
 }
 
-/** The nodes above their columns. `hasLines`: with their paths to the storage below. */
-export function columnHeads({ edges, width }: StorageColumns, hasLines: boolean, matrix: Matrix): LayoutBlock {
+/** The nodes above their columns. */
+export function columnHeads({ edges, hasWideHeads }: StorageColumns, matrix: Matrix): LayoutBlock {
   const { input } = matrix;
-  const { cluster } = input;
   const heads = headsOf(input);
-  const isWide = width - boxGap >= minWideHead;
-  const gap = isWide ? boxGap : narrowGap;
+  const gap = hasWideHeads ? boxGap : narrowGap;
   const widths = heads.map((_, index) => (edges[index + 1] ?? 0) - (edges[index] ?? 0) - gap);
-  const blocks = isWide
+  const blocks = hasWideHeads
     ? heads.map(({ card }, index) => frame(card, widths[index] ?? 0, space(0, 0)))
     : narrowHeads(heads, widths, matrix);
-  const all = sideBySide(blocks, gap);
-  // With several storages, a line to the first would say nothing about the others.
-  const [storage, second] = cluster.storages.all;
-  const nodes: LayoutBlock = {
-    width: input.width,
-    height: all.height + headGap,
-    place: (canvas, left, y) => {
-      all.place(canvas, left + matrixInset + gap / 2, y);
-      if (!hasLines || !storage || second) return;
-      for (const [index, node] of cluster.nodes.all.entries()) {
-        const x = left + matrixInset + Math.round(((edges[index] ?? 0) + (edges[index + 1] ?? 0)) / 2);
-        const style = hasWorkingPath(node, storage, input) && input.nodeState(node) !== 'down' ? 'link' : 'broken';
-        canvas.lines.push({
-          points: [
-            { x, y: y + all.height - 1 },
-            { x, y: y + all.height + headGap },
-          ],
-          style,
-        });
-      }
-    },
-  };
+  const nodes = sideBySide([space(matrixInset + gap / 2, 0), sideBySide(blocks, gap)], 0);
   return stack([locationLabels(edges, input), nodes], 0);
 }

@@ -25,7 +25,6 @@ export interface Matrix {
   /** undefined if there are too many nodes. */
   readonly columns: StorageColumns | undefined;
   readonly form: RowForm;
-  /** For the legends: the signs that have been drawn so far, by their words. */
-  readonly cellSigns: Map<string, LegendItem>;
-  readonly stateSigns: Map<string, LegendItem>;
+  /** For the legend: the signs that have been drawn so far, by their words. */
+  readonly signs: Map<string, LegendItem>;
 }

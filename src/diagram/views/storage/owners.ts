@@ -50,31 +50,20 @@ function boxOf(item: Item, width: number, fullWidth: number, input: StorageInput
 class BoxColumns {
   readonly #lefts: readonly number[];
   readonly #width: number;
-  /** For each column, where the next box goes, and where the line to it starts. */
+  /** For each column, where the next box goes. */
   readonly #tops: number[];
-  readonly #lineStarts: (number | undefined)[];
   readonly #placed: (readonly [block: LayoutBlock, x: number, y: number, height?: number])[] = [];
   readonly #lines: Line[] = [];
 
-  constructor(lefts: readonly number[], width: number, lineStart?: number) {
+  constructor(lefts: readonly number[], width: number) {
     this.#lefts = lefts;
     this.#width = width;
     this.#tops = lefts.map(() => 0);
-    this.#lineStarts = lefts.map(() => lineStart);
   }
 
   add(column: number, block: LayoutBlock, y = this.#tops[column] ?? 0, height = block.height): void {
     this.#placed.push([block, this.#lefts[column] ?? 0, y, height]);
     this.#tops[column] = y + height + rowGap;
-    this.#lineStarts[column] = undefined;
-  }
-
-  /** Adds a box with a line from what is above it. */
-  hang(column: number, block: LayoutBlock, y = this.#tops[column] ?? 0): void {
-    const [x, start] = [(this.#lefts[column] ?? 0) + Math.round(this.#width / 2), this.#lineStarts[column]];
-    if (start !== undefined) this.#lines.push({ points: [start, y].map((at) => ({ x, y: at })), style: 'link' });
-    this.add(column, block, y);
-    this.#lineStarts[column] = y + block.height - 1;
   }
 
   /** Adds a box and its outline at the same height, and keeps the way of the arrow between them free. */
@@ -84,7 +73,7 @@ class BoxColumns {
     this.#tops.fill(y + arrowTop + rowGap, first, last);
     const left = frame(outline, this.#width, space(0, 0));
     this.add(from, left, y, Math.max(left.height, block.height));
-    this.hang(to, block, y);
+    this.add(to, block, y);
     const ends = [(this.#lefts[first] ?? 0) + this.#width, (this.#lefts[last] ?? 0) - 1];
     const points = (from < to ? ends : ends.reverse()).map((x) => ({ x, y: y + arrowTop }));
     this.#lines.push({ points, style: 'move', end: 'arrow' });
@@ -94,7 +83,6 @@ class BoxColumns {
     for (const block of blocks) {
       this.add(0, block, Math.max(...this.#tops));
       this.#tops.fill(this.#tops[0] ?? 0);
-      this.#lineStarts.fill(undefined);
     }
   }
 
@@ -114,7 +102,6 @@ export function boxesInColumns(
   scope: string,
   edges: readonly number[],
   input: StorageInput,
-  lineStart?: number,
 ): LayoutBlock {
   const names = input.cluster.nodes.all.map(({ name }): string | undefined => name);
   const whole = edges.at(-1) ?? 0;
@@ -122,7 +109,6 @@ export function boxesInColumns(
   const columns = new BoxColumns(
     edges.slice(0, -1).map((edge) => edge + boxGap / 2),
     width,
-    lineStart,
   );
   const affected = groupBy(
     changedFirst(
@@ -134,7 +120,7 @@ export function boxesInColumns(
   for (const entry of [...affected].flatMap(([node, some]) => mergeGroups(some, `${scope}/${node}/affected`, input))) {
     const [from, to] = [names.indexOf(entry.members[0].from), names.indexOf(entry.members[0].owner)];
     const { block, files } = diskBox(entry, width, whole - boxGap, input);
-    if (from < 0 || entry.toggle?.unfolded === true) columns.hang(to, block);
+    if (from < 0 || entry.toggle?.unfolded === true) columns.add(to, block);
     else columns.move(from, to, outlineCard(entry), block);
     columns.addAcross(files);
   }
@@ -150,7 +136,7 @@ export function boxesInColumns(
     })),
   );
   for (const sideBySide of groupBy(boxes, ({ rank }) => rank).values()) {
-    for (const { column, block } of sideBySide) columns.hang(column, block);
+    for (const { column, block } of sideBySide) columns.add(column, block);
     columns.addAcross(sideBySide.flatMap(({ files }) => files));
   }
   return columns.toBlock(whole);

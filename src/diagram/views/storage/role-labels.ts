@@ -13,10 +13,12 @@ import { textWidth, wrapName } from '../../paint/text';
 import { panelInk as ink, type ColorRole } from '../../paint/theme';
 import { element, type Tree } from '../../paint/tree';
 import { effectWords } from '../../preview';
+import { abbreviated } from '../abbreviation';
 import { isOff, movableRoleCard, roleKey, roleNoun, type Role } from '../roles';
 import { describeSpace } from './contents';
 import type { Matrix, StorageRow } from './matrix';
 import type { StorageInput } from './ownership';
+import { cellInsets } from './row-form';
 import { markRoleCard } from './selection';
 
 const signWidth = 11;
@@ -53,11 +55,13 @@ function glyphSign(look: StateLook, text: string, color: ColorRole): Sign {
 }
 
 /** A role that works has no sign. */
-function troubleSignOf(card: Card, { problem }: Role): Sign | undefined {
+function troubleSignOf(card: Card, { problem }: Role, { source }: StorageInput): Sign | undefined {
   const look = signOfCard(card);
   if (look && card.effect) return glyphSign(look, effectWords[card.effect.level], effectLooks[card.effect.level].color);
   if (look && look.glyph !== 'online') return glyphSign(look, look.word, look.role);
-  return problem === undefined ? undefined : glyphSign(stateLook('partial_online'), 'a workload has failed', 'failed');
+  if (problem === undefined) return undefined;
+  const text = source.run ? 'a workload has failed' : problem;
+  return glyphSign(stateLook('partial_online'), text, 'failed');
 }
 
 /** Roles with the same key have the same signs, so one number can stand for them. */
@@ -79,16 +83,16 @@ interface RoleLabel {
 function roleLabelOf(entry: MergedEntry<Role>, row: StorageRow, matrix: Matrix): RoleLabel {
   const { input } = matrix;
   const [first] = entry.members;
-  const own = movableRoleCard(entry, input);
+  const own = abbreviated(movableRoleCard(entry, input), input);
   const change = own.detailColor && own.detail;
   const space = entry.toggle ? undefined : describeSpace(first.info, row.keys, input.cluster);
   const placed = entry.toggle ? undefined : { id: `${row.id}>${own.id}`, locations: row.keys };
   const detail = joinDetails(change, space?.size, space?.sharing);
   const card = markRoleCard({ ...own, ...placed, detail, list: undefined, style: 'label' }, entry.members, input);
-  const signs = [first.from === undefined ? undefined : movedSign, troubleSignOf(card, first)].filter(
+  const signs = [first.from === undefined ? undefined : movedSign, troubleSignOf(card, first, input)].filter(
     (sign) => sign !== undefined,
   );
-  for (const sign of signs) matrix.stateSigns.set(sign.text, sign);
+  for (const sign of signs) matrix.signs.set(sign.text, sign);
   return {
     card,
     signs,
@@ -128,10 +132,11 @@ function paintName({ signs, color }: RoleLabel, text: string, width: number) {
 export function nameInCell(member: Role, row: StorageRow, width: number, matrix: Matrix): LayoutBlock {
   const role = roleLabelOf(single(member), row, matrix);
   const { lineCount, used, marks } = paintName(role, role.card.name, width);
+  const right = width - cellInsets.left + cellInsets.right;
   const fits = (text?: string): boolean =>
-    text !== undefined && used + detailGap + textWidth(text, detailStyle) <= width;
+    text !== undefined && used + detailGap + textWidth(text, detailStyle) <= right;
   const aside = matrix.form.content === 'sizes' ? role.asides.find(fits) : undefined;
-  const asideMarks = aside === undefined ? [] : [label(aside, width - 1, baseline, { anchor: 'end' })];
+  const asideMarks = aside === undefined ? [] : [label(aside, right, baseline, { anchor: 'end' })];
   return labelBlock(role.card, width, lineCount, [...marks, ...asideMarks]);
 }
 

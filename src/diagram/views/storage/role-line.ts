@@ -6,6 +6,7 @@ import { flow, markBlock, row as sideBySide, type LayoutBlock } from '../../layo
 import { detailStyle, lineHeight } from '../../layout/card';
 import { label } from '../../paint/marks';
 import { textWidth, wrapText } from '../../paint/text';
+import { withoutPrefix } from '../abbreviation';
 import { isRoleAffected, type Role } from '../roles';
 import { cellEntriesOf } from './cells';
 import type { Matrix, StorageRow } from './matrix';
@@ -76,7 +77,8 @@ export function roleLine(row: StorageRow, width: number, matrix: Matrix): Layout
   const nodes = new Set([...matrix.input.cluster.nodes.all.map(({ name }) => name), ...byNode.keys()]);
   const named = [...nodes].flatMap((node) => {
     const own = byNode.get(node);
-    return own ? namesAfter(`${node ?? 'On no node'}:`, own, row, width, matrix) : [];
+    const heading = node === undefined ? 'On no node' : withoutPrefix(node, matrix.input.omittedPrefix);
+    return own ? namesAfter(`${heading}:`, own, row, width, matrix) : [];
   });
   return flow([...spread.map((entry) => nameInLine(entry, row, '', width, matrix)), ...named], width, nameGap, 0);
 }

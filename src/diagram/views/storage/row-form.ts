@@ -7,13 +7,15 @@ import { groupBy, sumBy } from '../../../util/arrays';
 import { locationKey } from '../../files';
 import { detailGap, detailStyle, lineHeight } from '../../layout/card';
 import { textWidth, wrapName } from '../../paint/text';
+import { prefixOfDesign, withoutPrefix } from '../abbreviation';
 import type { OwnedDisk } from '../elements';
 import { nodeOf, type Role } from '../roles';
-import type { StorageColumns } from './columns';
+import { fitsHead, type StorageColumns } from './columns';
 import { describeSpace } from './contents';
 import type { StorageInput } from './ownership';
 
 export interface RowForm {
+  readonly omittedPrefix: string | undefined;
   /** What a cell shows of its roles. `squares` also stands for a view without columns. */
   readonly content: 'sizes' | 'names' | 'squares';
   /** A wide cell can have several names side by side. */
@@ -30,15 +32,16 @@ export interface RowForm {
 export const maxRows = 16;
 /** More roles of a row are only named when their number is unfolded. */
 export const maxNamedInRow = 100;
-/** Space between the border of a cell and its text. */
-export const cellInset = 4;
+/** Space around the text of a cell. Real text ends before its estimate. */
+export const cellInsets = { left: 4, right: 2 } as const;
 /** Space between two names in one line. */
 export const nameGap = 6;
-const maxNamesBelowEachOther = 8;
+/** Names may add this much height even to a picture that does not fit, as in a run. */
+const toleratedNamesHeight = 40 * lineHeight;
 /** With less space, too little of a name would be on each of two lines. */
 const minWrappedName = 62;
-/** For the estimate of the height: the nodes, the frame of a storage, and a row with an empty cell of its owner. */
-const heights = { nodes: 80, storage: 44, row: 54 } as const;
+/** For the estimate of the height: the nodes, the frame of a storage, and a row with one line in its cells. */
+const heights = { nodes: 80, storage: 44, row: 48 } as const;
 
 /** The roles of a row at the start. */
 interface RowUse {
@@ -46,8 +49,7 @@ interface RowUse {
   readonly users: readonly Role[];
   /** The names of the nodes that have any. */
   readonly nodes: readonly string[];
-  /** The number of roles in its fullest cell. */
-  readonly fullest: number;
+  readonly cells: readonly (readonly Role[])[];
 }
 
 function rowUsesOf(disks: readonly OwnedDisk[], input: StorageInput): readonly RowUse[] {
@@ -55,7 +57,7 @@ function rowUsesOf(disks: readonly OwnedDisk[], input: StorageInput): readonly R
   const useOf = (keys: readonly string[], users: readonly Role[]): RowUse => {
     const cells = groupBy(users, ({ info }) => nodeOf(info, initialView ?? stateView));
     const nodes = [...cells.keys()].filter((node) => node !== undefined);
-    return { keys, users, nodes, fullest: Math.max(0, ...Array.from(cells.values(), ({ length }) => length)) };
+    return { keys, users, nodes, cells: [...cells.values()] };
   };
   const rowKeysOf = (): readonly (readonly string[])[] => {
     if (disks.length <= maxRows || input.options.unmerged === true) return disks.map(({ disk }) => [disk.key]);
@@ -72,20 +74,64 @@ export function nameWidthIn(width: number, namesPerLine: number): number {
   return Math.floor((width + nameGap) / namesPerLine) - nameGap;
 }
 
+/** Returns the height that the fullest cell of each row adds to one line. */
+function namesHeightOf(rows: readonly RowUse[], linesOf: (cell: readonly Role[]) => number): number {
+  return sumBy(rows, ({ cells }) => Math.max(1, ...cells.map(linesOf)) - 1) * lineHeight;
+}
+
+/** How the cells name their roles. */
+interface CellNames {
+  readonly perLine: number;
+  readonly height: number;
+  /** Of the longest name. */
+  readonly width: number;
+}
+
+/** Puts names below each other, or else side by side; undefined if they need more space than that. */
+function fitNames(rows: readonly RowUse[], width: number, maxHeight: number, prefix?: string): CellNames | undefined {
+  const heightWith = (perLine: number): number => namesHeightOf(rows, ({ length }) => Math.ceil(length / perLine));
+  const maxPerLine = Math.max(1, Math.floor((width + nameGap) / (minWrappedName + nameGap)));
+  if (heightWith(maxPerLine) > maxHeight) return undefined;
+  const nameOf = ({ info }: Role): string => withoutPrefix(info.name, prefix);
+  const roles = rows.flatMap(({ users }) => users);
+  const longest = roles.reduce((max, role) => Math.max(max, textWidth(nameOf(role), detailStyle)), 0);
+  if (longest > width && width < minWrappedName) return undefined;
+  const height = namesHeightOf(rows, (cell) =>
+    sumBy(cell, (role) => wrapName(nameOf(role), width, detailStyle).length),
+  );
+  if (height <= maxHeight) return { perLine: 1, height, width: longest };
+  for (let perLine = 2; perLine <= maxPerLine && longest <= nameWidthIn(width, perLine); perLine += 1)
+    if (heightWith(perLine) <= maxHeight) return { perLine, height: heightWith(perLine), width: longest };
+  return undefined;
+}
+
+/** The prefix is left out if the name of a node does not fit on one line, or if the cells gain by that. */
+function chooseNames(rows: readonly RowUse[], columns: StorageColumns, maxHeight: number, { cluster }: StorageInput) {
+  const width = columns.width - cellInsets.left - cellInsets.right;
+  const whole = fitNames(rows, width, maxHeight);
+  const broken = cluster.nodes.all.filter(({ name }) => !fitsHead(name, columns));
+  if (broken.length === 0 && whole && whole.width <= width) return { names: whole, prefix: undefined };
+  const prefix = prefixOfDesign(cluster);
+  const short = fitNames(rows, width, maxHeight, prefix);
+  const helpsHeads = broken.some(({ name }) => withoutPrefix(name, prefix) !== name);
+  const helpsCells = short && (!whole || short.width < whole.width || short.height < whole.height);
+  return helpsHeads || helpsCells ? { names: short, prefix } : { names: whole, prefix: undefined };
+}
+
 function contentFor(
+  names: CellNames | undefined,
   rows: readonly RowUse[],
-  width: number,
-  namesPerLine: number,
-  { cluster }: StorageInput,
+  columns: StorageColumns | undefined,
+  { cluster, omittedPrefix }: StorageInput,
 ): RowForm['content'] {
-  const maxLines = width >= minWrappedName ? 2 : 1;
-  const fitsName = ({ info }: Role): boolean => wrapName(info.name, width, detailStyle).length <= maxLines;
-  if (!rows.every(({ users }) => users.every(fitsName))) return 'squares';
+  if (!names || !columns) return 'squares';
   // A size between two names would seem to belong to the second.
-  if (namesPerLine > 1) return 'names';
+  if (names.perLine > 1) return 'names';
   const fitsSize = ({ info }: Role, keys: readonly string[]): boolean => {
     const { size } = describeSpace(info, keys, cluster);
-    return size === undefined || textWidth(info.name + size, detailStyle) + detailGap <= width;
+    if (size === undefined) return true;
+    const text = withoutPrefix(info.name, omittedPrefix) + size;
+    return textWidth(text, detailStyle) + detailGap <= columns.width - 2 * cellInsets.left;
   };
   return rows.every(({ keys, users }) => users.every((role) => fitsSize(role, keys))) ? 'sizes' : 'names';
 }
@@ -103,22 +149,18 @@ export function rowFormOf(
 ): RowForm {
   const { cluster, options, ownership } = input;
   const rows = columns || ownership.roles.length <= maxNamedInRow ? rowUsesOf(disks, input) : [];
-  const fullest = rows.reduce((max, row) => Math.max(max, row.fullest), 1);
-  const namesPerLine = Math.ceil(fullest / maxNamesBelowEachOther);
-  const width = nameWidthIn((columns?.width ?? 0) - 2 * cellInset, namesPerLine);
-  const isTooFull = namesPerLine > 1 && width < minWrappedName;
-  const content = !columns || isTooFull ? 'squares' : contentFor(rows, width, namesPerLine, input);
-
-  const namesHeight =
-    content === 'squares' ? 0 : sumBy(rows, (row) => Math.ceil(row.fullest / namesPerLine)) * lineHeight;
-  const rowsHeight = (rows.length || maxRows) * heights.row + namesHeight;
-  const height = heights.nodes + cluster.storages.all.length * heights.storage + rowsHeight;
-  const spare = (options.height ?? Infinity) - height;
+  const height = heights.nodes + cluster.storages.all.length * heights.storage + (rows.length || maxRows) * heights.row;
+  const maxNamesHeight = Math.max(toleratedNamesHeight, (options.height ?? 0) - height);
+  const chosen = columns && chooseNames(rows, columns, options.unmerged === true ? Infinity : maxNamesHeight, input);
+  const omittedPrefix = chosen?.prefix;
+  const content = contentFor(chosen?.names, rows, columns, { ...input, omittedPrefix });
+  const spare = (options.height ?? Infinity) - height - (chosen?.names?.height ?? 0);
   const haveLinesSpace = (): boolean =>
     ownership.roles.length <= maxNamedInRow && sumBy(rows, (row) => estimateLineHeight(row, input)) <= spare;
   return {
+    omittedPrefix,
     content,
-    namesPerLine,
+    namesPerLine: chosen?.names?.perLine ?? 1,
     namesAllRows: content === 'squares' && (options.unmerged === true || haveLinesSpace()),
     mergesRows: disks.length > maxRows,
     foldsUnaffected: input.foldsUnaffected && spare < 0,

@@ -9,6 +9,7 @@ import { joinDetails } from '../../labels';
 import { cardBlock, frame, stack, type LayoutBlock } from '../../layout/blocks';
 import { naturalWidth, layOutText, type Card } from '../../layout/card';
 import { stroke } from '../../paint/marks';
+import { withoutPrefix } from '../abbreviation';
 import { countDisks, elementCard, type OwnedDisk } from '../elements';
 import { namesBehindCount } from '../image-names';
 import { roleNoun, stateDetail } from '../roles';
@@ -44,17 +45,17 @@ const glyphWidth = 23;
 const barWidth = 44;
 /** However many storages there are, each can have this many merged rows. */
 const minMergedRows = 8;
-/** In a narrower column, a cell has no words for its owner or a missing path, so the title has them. */
+/** In a narrower column, a cell has no words for a missing path, so the title has them. */
 const minCellForWords = 70;
 
-function describeOwners(disks: readonly OwnedDisk[], { input }: Matrix): string {
-  const owners = nameOrCountNodes(disks.map(({ owner }) => owner));
+function describeOwners(disks: readonly OwnedDisk[], { input }: Matrix, prefix?: string): string {
+  const owners = nameOrCountNodes(disks.map(({ owner }) => owner && withoutPrefix(owner, prefix)));
   const hasOneOwner = disks.every(({ owner }) => owner === disks[0]?.owner);
   const guest = disks[0] && input.stateView.guestClusterOf(disks[0].disk);
   return [owners && `${hasOneOwner ? 'owner' : 'owned by'} ${owners}`, guest && `in ${guest.name}`].join(' ').trim();
 }
 
-/** Adds to a title what the cells do not show. The rest is for screen readers. */
+/** Adds to a title its owner, and what the cells do not show. The rest is for screen readers. */
 function withCellFacts(title: Card, row: StorageRow, matrix: Matrix): Card {
   const { input, columns, form } = matrix;
   const { disks, users } = row;
@@ -62,8 +63,11 @@ function withCellFacts(title: Card, row: StorageRow, matrix: Matrix): Card {
   const hasWords = hasCells && columns.width >= minCellForWords;
   const origins = nameOrCountNodes(disks.map(({ from }) => from));
   const isCounted = hasCells && form.content === 'squares' && users.length > 1;
+  const owners = describeOwners(disks, matrix, input.omittedPrefix);
+  const wholeOwners = describeOwners(disks, matrix);
   const facts = [
-    { text: describeOwners(disks, matrix), isShown: !hasWords },
+    { text: owners, isShown: true },
+    { text: owners === wholeOwners ? undefined : wholeOwners, isShown: false },
     { text: origins && `from ${origins}`, isShown: !hasCells },
     { text: title.detail, isShown: true },
     { text: isCounted ? formatCount(users.length, roleNoun(users)) : undefined, isShown: true },
@@ -78,8 +82,8 @@ function withCellFacts(title: Card, row: StorageRow, matrix: Matrix): Card {
 function withSharedPath(title: Card, { disks: [first, second] }: StorageRow, width: number): Card {
   if (first?.kind !== 'shared_volume' || second) return title;
   const path = formatVolumePaths(first.disk);
-  const longer = { ...title, detail: joinDetails(path, title.detail) };
-  return naturalWidth(longer) <= width ? longer : { ...title, description: joinDetails(path, title.description) };
+  const longer = { ...title, detail: joinDetails(title.detail, path) };
+  return naturalWidth(longer) <= width ? longer : { ...title, description: joinDetails(title.description, path) };
 }
 
 /** A row: its title with the link that unfolds it, its cells, and what is unfolded. */
@@ -115,7 +119,8 @@ function rowBlock(title: Card, row: StorageRow, contents: readonly DiskContent[]
   const place: LayoutBlock['place'] = (canvas, x, y) => {
     const middle = y + Math.round(text.height / 2);
     const right = x + width - glyphWidth;
-    canvas.cards.push({ ...card, x, y, width, height, text, marks: [] });
+    const cellArea = cells && { y: cellsTop, height: cells.height };
+    canvas.cards.push({ ...card, x, y, width, height, text, marks: [], cells: cellArea });
     if (link) cardBlock(link, linkWidth).place(canvas, right - linkWidth, middle - 11);
     bar?.place(canvas, right - reserved, middle - 2);
     notes.place(canvas, x + noteIndent, y + text.height - 4);

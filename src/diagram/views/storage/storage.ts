@@ -6,8 +6,9 @@ import { isPool } from '../../../model/pools';
 import { groupBy } from '../../../util/arrays';
 import { joinDetails } from '../../labels';
 import { cardBlock, frame, space, stack, type LayoutBlock } from '../../layout/blocks';
-import { layOutText, type Card } from '../../layout/card';
+import type { Card } from '../../layout/card';
 import { legend, type LegendItem } from '../../layout/legend';
+import { prefixNote } from '../abbreviation';
 import { countDisks, storageCard, type OwnedDisk } from '../elements';
 import { margins, type View, type ViewInput } from '../input';
 import { someNames, withImageNames } from '../image-names';
@@ -16,7 +17,7 @@ import { roleNoun, stateDetail } from '../roles';
 import { selectionLegend, type PreviewInput } from '../selection';
 import { matrixInset, storageColumnsOf, type StorageColumns } from './columns';
 import { poolDrives } from './drives';
-import { columnHeads, headGap } from './heads';
+import { columnHeads } from './heads';
 import type { Matrix } from './matrix';
 import { boxesInColumns } from './owners';
 import { Ownership, type DiskGroup, type StorageInput } from './ownership';
@@ -52,17 +53,6 @@ function storageTitle(
   return { ...base, detail, style: 'frame' };
 }
 
-/** A frame with its title at the bottom, where no line from a node crosses it. */
-function frameWithFooter(card: Card, width: number, content: LayoutBlock): LayoutBlock {
-  const text = { ...layOutText(card, width), top: gap + content.height + matrixInset };
-  const height = text.top + text.height;
-  const place: LayoutBlock['place'] = (canvas, x, y) => {
-    canvas.cards.push({ ...card, x, y, width, height, text, marks: [] });
-    content.place(canvas, x + matrixInset, y + gap);
-  };
-  return { width, height, place };
-}
-
 /** The disks that are in boxes, and those that are rows. */
 interface DiskPlaces {
   readonly boxes: readonly DiskGroup[];
@@ -86,12 +76,10 @@ function diskPlacesOf(columns: StorageColumns | undefined, { cluster, ownership 
   };
 }
 
-/** `hasLines`: whether lines lead from the nodes to their boxes. */
 function storageFrame(
   storage: Storage | undefined,
   disks: readonly OwnedDisk[],
   places: DiskPlaces,
-  hasLines: boolean,
   matrix: Matrix,
 ): LayoutBlock {
   const { input, columns } = matrix;
@@ -100,9 +88,7 @@ function storageFrame(
   const title = markStorageCard(storageTitle(storage, disks, replicas.length > 0, input), input);
   const replicaCards = replicas.map((card) => ({ ...card, effect: title.effect }));
   const groups = places.boxes.filter((group) => group.storage === storage);
-  const lineStart = hasLines ? -gap - headGap - 1 : undefined;
-  const boxes =
-    columns && groups.length > 0 ? boxesInColumns(groups, title.id, columns.edges, input, lineStart) : undefined;
+  const boxes = columns && groups.length > 0 ? boxesInColumns(groups, title.id, columns.edges, input) : undefined;
   const own = places.rows.filter((disk) => disk.storage === storage);
   const [rows, witness] = [false, true].map((isWitness) =>
     diskRows(
@@ -116,7 +102,6 @@ function storageFrame(
   // Side by side, the replicas would seem to belong to the nodes above them.
   const replicaRows = replicaCards.map((card) => cardBlock(card, inner));
   const content = stack([drives, boxes, stack([rows, ...replicaRows, witness], rowGap)], boxes ? gap : rowGap);
-  if (hasLines) return frameWithFooter(title, width, content);
   return frame(title, width, stack([content, space(0, groups.length > 0 ? 3 : 0)], 0), { inset: matrixInset });
 }
 
@@ -142,36 +127,28 @@ export function storageView(given: PreviewInput): View {
   };
   const columns = storageColumnsOf(input);
   const places = diskPlacesOf(columns, input);
+  const form = rowFormOf(places.rows, columns, input);
   const matrix: Matrix = {
-    input,
+    input: { ...input, omittedPrefix: form.omittedPrefix },
     columns,
-    form: rowFormOf(places.rows, columns, input),
-    cellSigns: new Map(),
-    stateSigns: new Map(),
+    form,
+    signs: new Map(),
   };
   const byStorage = groupBy(ownership.disks, ({ storage }) => storage);
   const storages = [...cluster.storages.all, ...(byStorage.has(undefined) ? [undefined] : [])];
-  const hasLines =
-    places.boxes.length > 0 &&
-    places.rows.every(({ kind }) => kind === 'witness') &&
-    storages.length === 1 &&
-    !cluster.storages.all.some(isPool);
-  const hasSquares = columns !== undefined && matrix.form.content === 'squares';
-  const heads = columns && columnHeads(columns, !hasLines && !hasSquares, matrix);
+  const heads = columns && stack([prefixNote(['node', 'role'], matrix.input), columnHeads(columns, matrix)], rowGap);
   const arrows = replicationArrows(ownership.disks, storages, input);
   const frames = storages.flatMap((storage) => [
-    storageFrame(storage, byStorage.get(storage) ?? [], places, hasLines, matrix),
+    storageFrame(storage, byStorage.get(storage) ?? [], places, matrix),
     storage && arrows.get(storage),
   ]);
   const roots = rootsFrame(matrix);
-  // Cells with squares cannot be read without their legend, so it comes first.
-  const cellSigns = [...matrix.cellSigns.values()];
-  const above = hasSquares ? legend([squareLegend(matrix), ...cellSigns], width) : undefined;
-  const colors = selectionLegend(input, input.needed.size > 0).filter(({ text }) => !matrix.stateSigns.has(text));
-  const below = legend([...(hasSquares ? [] : cellSigns), ...matrix.stateSigns.values(), ...colors], width);
+  const squares = columns && form.content === 'squares' ? [squareLegend(matrix)] : [];
+  const colors = selectionLegend(input, input.needed.size > 0).filter(({ text }) => !matrix.signs.has(text));
+  const signs = legend([...squares, ...matrix.signs.values(), ...colors], width);
   return {
-    block: stack([heads, stack([above, ...frames, roots, below], gap)], 0),
+    block: stack([heads, ...frames, roots, signs], gap),
     sentence: summarizeStorage(ownership),
-    headerHeight: heads && margins.top + heads.height - headGap + 3,
+    headerHeight: heads && margins.top + heads.height + 3,
   };
 }

@@ -161,7 +161,7 @@ class ElementCommands {
     if (typeof dropped === 'string') return this.change({ kind: 'moveToVolume', volume: dropped, others });
     const drop = parseFromPanel(dropped);
     if (drop?.type === 'dropOnDisk')
-      return this.change({ kind: 'moveToVolume', volume: drop.disk, others, from: drop.from });
+      return this.change({ kind: 'moveToVolume', volume: drop.disk, others, from: drop.from, node: drop.node });
     await vscode.workspace.openTextDocument(this.#uri);
     const volumes = await this.services.server.request(volumeChoicesRequest, { uri });
     const another = { label: 'New volume…', description: 'add a disk, and then move the files there' };

@@ -14,6 +14,7 @@ import { groupOfElement, type DiagramSource } from '../../../diagram/views/input
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
 import type { Group, VirtualMachine } from '../../../model/elements';
+import { startingNode } from '../../../model/owners';
 import { nodeChoices } from '../../../presentation/side-bar/choices';
 import { findElement } from '../../../presentation/side-bar/elements';
 import type { DesignChange, NodeChoice, PlannedChange, ProviderList, ChangeRefusal } from '../../../protocol/side-bar';
@@ -64,6 +65,18 @@ function findAll(ids: readonly string[], find: (id: string) => BlockAt | undefin
   return found.length === ids.length ? distinct(found) : undefined;
 }
 
+/** Adds a change of the owner to an edit, unless the role already starts on that node. */
+function withOwner(edit: DesignEdit, cluster: Cluster, id: string, nodeName: string): DesignEdit | undefined {
+  const role = findRole(cluster, id);
+  const node = cluster.nodes.get(nodeName.toLowerCase());
+  if (!role || !node) return undefined;
+  const current = role.kind === 'group' ? startingNode(cluster, role) : role.values.host;
+  if ('refused' in edit || current?.key === node.key) return edit;
+  const owned = changeOwner(role, node);
+  if ('refused' in owned) return owned;
+  return { summary: `${edit.summary} ${owned.summary}`, edits: [...owned.edits, ...edit.edits] };
+}
+
 function editFor(
   design: Design,
   id: string,
@@ -97,7 +110,8 @@ function editFor(
         ({ path, machine }) =>
           change.from?.includes(locationKey(fileLocationOf(cluster, path.text, machine.group))) ?? true,
       );
-      return { ...moved, added };
+      const edit = change.node === undefined ? moved : withOwner(moved, cluster, id, change.node);
+      return edit && { ...edit, added };
     }
     case 'delete': {
       const elements = findAll([id, ...(change.others ?? [])], (one) => findDeletable(cluster, one));
