@@ -74,7 +74,7 @@ function widthsOfColumn(column: Column, forHeading: number): Widths {
     names: Math.min(size.max, widest(nameWidth(head), naturalWidth)),
     sideBySide: Math.max(0, ...cells.map((adapters) => rowWidthOf(adapters) + 2 * cellInset)),
     details: grows ? forDetail : 0,
-    filling: grows ? size.max : 0,
+    filling: grows ? Math.max(size.max, nameWidth(head)) : 0,
   };
 }
 
