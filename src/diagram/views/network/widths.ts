@@ -74,7 +74,7 @@ function widthsOfColumn(column: Column, forHeading: number): Widths {
     names: Math.min(size.max, widest(nameWidth(head), naturalWidth)),
     sideBySide: Math.max(0, ...cells.map((adapters) => rowWidthOf(adapters) + 2 * cellInset)),
     details: grows ? forDetail : 0,
-    filling: grows ? size.max : 0,
+    filling: grows ? Math.max(size.max, nameWidth(head)) : 0,
   };
 }
 
@@ -101,6 +101,14 @@ export function fitsWidth(buses: readonly Bus[], groups: readonly ColumnGroup[],
   const forWords = sumBy(parts, ({ words }) => words);
   const forAdapters = sumBy(parts, ({ fitting }) => fitting);
   return Math.max(forWords, forAdapters) + (parts.length - 1) * columnGap <= width;
+}
+
+/** Counts the nodes that have a column of their own, with their name on one line. */
+export function countNamedNodes(buses: readonly Bus[], groups: readonly ColumnGroup[], width: number): number {
+  const [, ...widths] = shareWidth(buses, groups, width);
+  const heads = groups.flatMap(({ columns }) => columns.map(headOf));
+  return heads.filter((head, at) => head.kind === 'node' && !head.toggle && nameWidth(head) <= (widths[at] ?? 0))
+    .length;
 }
 
 /** Returns the width of the cards of the lines, followed by that of each column. */
