@@ -99,7 +99,7 @@ function commonState(all: readonly (ShownState | undefined)[]): ShownState | und
   const states = distinct(all).filter((state) => !isOffline(state));
   if (states.length === 0) return 'offline';
   const working = states.filter(
-    (state) => state === 'degraded' || state === 'not_tested' || (stateLook(state)?.glyph ?? 'online') === 'online',
+    (state) => state === 'degraded' || ['online', 'untested'].includes(stateLook(state)?.glyph ?? 'online'),
   );
   return working.length > 0 && working.length < states.length ? 'partial_online' : worstState(states);
 }

@@ -332,9 +332,11 @@ function summarize(
   if (roles.length === 0) return `${cluster.name || 'The cluster'} has ${nodes} and no roles`;
   const running = roles.filter(({ service }) => service === 'available').length;
   const all = formatCount(roles.length, roles.length > 20 ? roleNoun(roles) : 'role');
-  const untested = roles.filter(({ service }) => service === 'not_tested').length;
-  if (untested > 0)
-    return `${formatNumber(untested)} of ${all} on ${nodes} ${untested === 1 ? 'is' : 'are'} not tested`;
+  const unknown = roles.filter(({ service }) => service === 'not_tested');
+  if (unknown.length > 0) {
+    const why = unknown.every(({ state }) => state === 'not_recorded') ? 'not recorded' : 'not tested';
+    return `${formatNumber(unknown.length)} of ${all} on ${nodes} ${unknown.length === 1 ? 'is' : 'are'} ${why}`;
+  }
   const some = running < roles.length ? `${formatNumber(running)} of ` : '';
   return `${some}${all} ${running === 1 ? 'runs' : 'run'} on ${nodes}`;
 }

@@ -139,7 +139,7 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
         ? `only ${names(reached)}`
         : `no path from ${names(cut)}`;
   const note = paths ?? (isForGuests ? `for ${someNames(guests, 'guest cluster', input, 1)}` : undefined);
-  const isWorking = base.state === 'online' || base.state === 'degraded' || base.state === 'not_tested';
+  const isWorking = ['online', 'degraded', 'not_tested', 'not_recorded'].includes(base.state ?? '');
   const card: Card = {
     ...base,
     style: 'frame',
