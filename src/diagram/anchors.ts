@@ -250,8 +250,10 @@ export function* declaredPlaces(cluster: Cluster): Generator<Declares> {
     yield [ids.group(group.name), placeOf(group)];
     for (const resource of group.resources) {
       yield [resourceId(resource), placeOf(resource)];
-      for (const replica of isAvailabilityGroup(resource) ? resource.replicas : [])
-        yield [ids.replica(resource.name, cluster.nodes.get(replica.key)?.name ?? replica.name), placeOf(replica)];
+      for (const replica of isAvailabilityGroup(resource) ? resource.replicas : []) {
+        const holder = cluster.nodes.get(replica.key) ?? cluster.virtualMachines.get(replica.key);
+        yield [ids.replica(resource.name, holder?.name ?? replica.name), placeOf(replica)];
+      }
       if (isConfiguration(resource) && resource.values.path)
         yield [ids.file(resource.values.path.text), placeOf(resource)];
     }

@@ -71,6 +71,43 @@ describe('replicas, servers and switches in the Overview', () => {
   });
 });
 
+describe('an availability group in a guest cluster', () => {
+  const text = `cluster C  defaults { node { memory = 64GB } }  node H1  node H2  node H3  network LAN
+group SQL1 { owner = H1  virtual_machine SQL1 { memory = 8GB } }
+group SQL2 { owner = H2  virtual_machine SQL2 { memory = 8GB } }
+guest_cluster SQL { members = [SQL1, SQL2]  quorum { witness = "cloudaccount" }
+  group AG { owner = SQL1
+    availability_group AG { replica SQL1 { mode = synchronous }  replica SQL2 { mode = synchronous } } } }`;
+
+  it.each([
+    [[], 'replica:AG/SQL2', 'sync replica on SQL2'],
+    [['0s fail node H1'], 'replica:AG/SQL1', 'replica on SQL1'],
+  ])('after %j has the secondary %s', async (actions, id, words) => {
+    const { shapes } = await (actions.length > 0 ? diagramAfter(text, actions, { view }) : diagramOf(text, { view }));
+    const replicas = shapes.filter(({ kind }) => kind === 'replica');
+    expect(replicas.map((replica) => replica.id)).toEqual([id]);
+    expect(replicas[0]?.accessibleName).toContain(words);
+    expect(placeOfShape(clusterOf(text), id)).toBeDefined();
+  });
+});
+
+describe('the server of a witness', () => {
+  const design = (
+    settings: string,
+  ): string => String.raw`cluster C { ${settings} quorum { witness = "\\FS.example.com\W" } }
+site A  site B  site Gate  node N1 { site = A }  node N2 { site = B }  server FS { site = Gate }`;
+
+  it.each([
+    ['has no other use', '', [], []],
+    ['is a domain controller', 'domain_controllers = [FS]', [], ['server:FS']],
+    ['fails', '', ['0s fail server FS'], ['server:FS']],
+  ])('has a card of its own or none if it %s', async (_, settings, actions, expected) => {
+    const diagram = await diagramAfter(design(settings), actions, { view });
+    expect(diagram.shapes.filter(({ kind }) => kind === 'server').map(({ id }) => id)).toEqual(expected);
+    expect(diagram.shapes.find(({ kind }) => kind === 'witness')?.accessibleName).toContain('on FS in Gate');
+  });
+});
+
 describe('a replicated disk', () => {
   it('is not shown with missing paths in the Storage view', async () => {
     const { sentence, shapes } = await diagramOf(stretched, { view: 'storage' });

@@ -2,6 +2,7 @@
 
 import type { ClusterNode, Disk, Network, Server, Storage, Switch } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
+import { witnessServerOf } from '../../model/needs/storage';
 import { countVotes, majorityOf, quorumSetup } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
@@ -49,10 +50,9 @@ export function hasPathToCopy(node: ClusterNode, disk: Disk, input: ViewInput): 
 export function deviceCard(device: Switch | Server, { cluster, statuses }: ViewInput): Card {
   const { kind, name } = device;
   const state = statuses.of(device)?.state;
-  const isWitness = quorumSetup(cluster).witness?.toLowerCase().startsWith(`\\\\${device.key}\\`) === true;
   const uses = joinDetails(
     isDomainController(cluster, device) ? 'domain controller' : undefined,
-    isWitness ? 'witness' : undefined,
+    device === witnessServerOf(cluster) ? 'witness' : undefined,
   );
   const detail = kind === 'server' && uses !== '' ? uses : undefined;
   return { ...elementCard(ids[kind](name), kind, name, state), detail, ...stateDetail(state) };

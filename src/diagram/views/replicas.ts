@@ -1,6 +1,6 @@
 /** Cards for what exists in several places: replicas of disks and availability groups, and scale-out file servers. */
 
-import type { ClusterNode, Disk, Replica, Storage } from '../../model/elements';
+import type { ClusterNode, Disk, Replica, Storage, VirtualMachine } from '../../model/elements';
 import { carriesClients } from '../../model/networks';
 import { availabilityGroupOf, storagesOf } from '../../model/replicas';
 import type { ShownState } from '../../run/status/states';
@@ -18,13 +18,14 @@ import { isScaleOut, stateDetail, type Role } from './roles';
 const maxCards = 4;
 
 /** `owner` is the name of the disk or availability group. */
-function replicaCard(owner: string, place: ReplicaHolder, replica: Replica, input: ViewInput): Card {
+function replicaCard(owner: string, place: ReplicaHolder | VirtualMachine, replica: Replica, input: ViewInput): Card {
   const state = replicaState(owner, place, input);
   const problem = state === 'offline' ? undefined : stateDetail(state);
   const mode = replica.isSynchronous ? 'synchronous' : 'asynchronous';
+  const kind = problem ? `replica ${problem.detail}` : `${replica.isSynchronous ? 'sync' : 'async'} replica`;
   const card: Card = {
     ...elementCard(ids.replica(owner, place.name), 'replica', owner, state),
-    detail: problem ? `replica ${problem.detail}` : `${replica.isSynchronous ? 'sync' : 'async'} replica`,
+    detail: place.kind === 'virtual_machine' ? `${kind} on ${place.name}` : kind,
     detailColor: problem?.detailColor,
     description: `${mode}, ${replica.isAutomatic ? 'automatic' : 'manual'} failover, on ${place.name}`,
   };
@@ -82,11 +83,11 @@ function stateOnNode({ state }: Role, node: ClusterNode, input: ViewInput): Show
 }
 
 /**
- * Returns the cards of the secondary replicas and the scale-out file servers on nodes that share a card. `scope` is the id
- * of that card.
+ * Returns the cards of the secondary replicas and the scale-out file servers on nodes that share a card, or on the members
+ * of a guest cluster. `scope` is the id of that card.
  */
 export function secondaryCards(
-  nodes: readonly ClusterNode[],
+  nodes: readonly (ClusterNode | VirtualMachine)[],
   roles: readonly Role[],
   scope: string,
   input: ViewInput,
@@ -95,14 +96,16 @@ export function secondaryCards(
     const { group, kind, name } = role.info;
     const availabilityGroup = group && availabilityGroupOf(group);
     if (!availabilityGroup) {
-      const state = worstState(nodes.map((node) => stateOnNode(role, node, input)));
+      const state = worstState(
+        nodes.filter((node) => node.kind === 'node').map((node) => stateOnNode(role, node, input)),
+      );
       const card = { ...elementCard(role.id, kind, name, state), id: `${scope}>${role.id}` };
       return [{ ...card, detail: 'scale-out', ...stateDetail(state) }];
     }
     return nodes.flatMap((node) => {
       const replica = availabilityGroup.replicas.find(({ key }) => key === node.key);
       if (!replica || node.name === role.node) return [];
-      if (hasReplicaLines(input) && input.nodeState(node) === 'down') return [];
+      if (node.kind === 'node' && hasReplicaLines(input) && input.nodeState(node) === 'down') return [];
       // An asynchronous primary waits for no secondary, whatever the mode of that is.
       const primary = availabilityGroup.replicas.find(({ key }) => key === role.node?.toLowerCase());
       const inEffect =

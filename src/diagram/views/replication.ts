@@ -1,6 +1,6 @@
 /** The direction in which the data of replicas flows at the current step. */
 
-import type { ClusterNode, Disk, Storage } from '../../model/elements';
+import type { ClusterNode, Disk, Storage, VirtualMachine } from '../../model/elements';
 import { linkOfSites } from '../../model/links';
 import { availabilityGroupOf, storagesOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
@@ -12,7 +12,7 @@ import type { ViewInput } from './input';
 export type ReplicaHolder = ClusterNode | Storage;
 
 /** `owner` is the name of the disk or availability group. */
-export function replicaState(owner: string, holder: ReplicaHolder, input: ViewInput): ShownState {
+export function replicaState(owner: string, holder: ReplicaHolder | VirtualMachine, input: ViewInput): ShownState {
   return input.statuses.infrastructure.replicaState(replicaSubject(owner, holder.name));
 }
 

@@ -2,6 +2,7 @@
 import { distinct, ofEach, present } from '../../util/arrays';
 import { memoizePairs } from '../../util/memoize';
 import type { Cluster } from '../cluster';
+import { findComputer } from '../collection';
 import {
   isConfiguration,
   isDiskResource,
@@ -13,14 +14,16 @@ import {
   type GuestCluster,
   type Quorum,
   type Resource,
+  type Server,
   type Storage,
   type VirtualMachine,
 } from '../elements';
 import { findGroup, guestDisks, guestOf, membersOf } from '../guest-clusters';
 import { disksAbove, resolveInGroup, resolvePath } from '../paths';
-import { isSharePath } from '../quorum';
+import { isSharePath, quorumSetup } from '../quorum';
 import { storagesOf } from '../replicas';
-import { providersOfShare, shareOfPath, type ShareHost } from '../shares';
+import { computerOfPath, providersOfShare, shareOfPath, type ShareHost } from '../shares';
+import { siteOf } from '../sites';
 import { dependencyKeys, type PathValue } from '../values';
 import { markedAttributes, pathIn } from './marks';
 import { sharedVolumesIn } from './shared-volumes';
@@ -235,6 +238,18 @@ export function providersOfWitness(
   const disk = cluster.disks.get(witness.key);
   if (disk) return [disk];
   return isSharePath(witness.text) ? ofShare(cluster, witness.text) : none;
+}
+
+/** Returns the server that has the file share witness of the cluster. */
+export function witnessServerOf(cluster: Cluster): Server | undefined {
+  const { witness = '' } = quorumSetup(cluster);
+  return isSharePath(witness) ? findComputer(cluster.servers, computerOfPath(cluster, witness)) : undefined;
+}
+
+/** Returns the name of the site that the design states for the witness or for its server. */
+export function witnessSiteOf(cluster: Cluster): string | undefined {
+  const server = witnessServerOf(cluster);
+  return cluster.settings?.values.witness_site?.name ?? cluster.sites.get(server && siteOf(cluster, server))?.name;
 }
 
 /** Finding the host of a share reads every role, which would make a check depend on all of them. */

@@ -28,7 +28,7 @@ import { formatDuration } from '../../model/duration';
 import type { Adapter, Storage, VirtualMachine } from '../../model/elements';
 import { savedMemoryOf, usualFreeSpace, withFreeSpace } from '../../model/free-space';
 import { domainControllersOf } from '../../model/needs/needs';
-import { providersOfWitness } from '../../model/needs/storage';
+import { witnessSiteOf } from '../../model/needs/storage';
 import { reaches } from '../../model/owners';
 import { labeledTb, poolSpace, poolsWithReplicas, volumeSpaces, type SizedPool } from '../../model/pool-space';
 import { isPool, lacksCache, resiliencyNames } from '../../model/pools';
@@ -299,9 +299,7 @@ function controllerItems(cluster: Cluster): readonly OrderItem[] {
 
 function witnessItems(cluster: Cluster): readonly OrderItem[] {
   const { model, witness, disk } = quorumSetup(cluster);
-  const [server] = providersOfWitness(cluster, cluster.quorum).filter((provider) => provider.kind === 'server');
-  const site =
-    cluster.settings?.values.witness_site?.name ?? cluster.sites.get(server && siteOf(cluster, server))?.name;
+  const site = witnessSiteOf(cluster);
   const name = site ? `Witness in ${site}` : 'Witness';
   const kind = model === 'node_and_file_share_majority' ? 'the file share' : 'the Azure storage account';
   return witness === undefined || disk !== undefined ? [] : [{ name, count: 1, size: [`${kind} ${witness}`] }];

@@ -4,7 +4,8 @@
  */
 
 import { adaptersOf } from '../../../model/cabling';
-import type { ClusterNode, Network } from '../../../model/elements';
+import type { ClusterNode, Network, Server } from '../../../model/elements';
+import { witnessServerOf } from '../../../model/needs/storage';
 import { isConnected } from '../../../model/networks';
 import { reaches } from '../../../model/owners';
 import { siteOf } from '../../../model/sites';
@@ -42,7 +43,7 @@ import { serviceArea, storageArea } from './storage';
 import { isOnEveryNode } from '../replicas';
 import { withEffectColors, type PreviewInput } from '../selection';
 import { countedInImage, namesBehindCount, withImageNames } from '../image-names';
-import { movableRoleCard, roleNoun, rolesOf, stateDetail, type Role } from '../roles';
+import { isDomainController, movableRoleCard, roleNoun, rolesOf, stateDetail, type Role } from '../roles';
 
 /** From the most to the least detailed. */
 const foldings: readonly Folding[] = [
@@ -223,9 +224,14 @@ function deviceCards(input: ViewInput, folding: Folding): readonly Card[] {
         detailColor: 'failed',
       };
     });
+  // The card of the witness stands for a server that has no other use.
+  const isOnlyWitness = (server: Server): boolean =>
+    server === witnessServerOf(cluster) && !isDomainController(cluster, server);
+  const matters = ({ key, name }: Server): boolean =>
+    pinned.has(ids.server(name)) || source.run?.changing.has(key) === true;
   const servers = cluster.servers.all
     .filter((server) => !isOnlyDestination(cluster, server))
-    .filter(({ key, name }) => !folding.untouched || pinned.has(ids.server(name)) || source.run?.changing.has(key));
+    .filter((server) => matters(server) || (!folding.untouched && !isOnlyWitness(server)));
   const cards = [...[...servers, ...switches].map((device) => deviceCard(device, input)), ...adapters];
   const keyOf = ({ kind, state }: Card): string => `${kind}/${state ?? ''}`;
   return mergeAlike(cards, input, { scope: 'devices', over: maxDevices, keyOf }).map(

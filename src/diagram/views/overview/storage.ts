@@ -2,6 +2,8 @@
 
 import { Connectivity } from '../../../model/cabling';
 import type { Storage } from '../../../model/elements';
+import { membersOf } from '../../../model/guest-clusters';
+import { witnessServerOf, witnessSiteOf } from '../../../model/needs/storage';
 import { reaches } from '../../../model/owners';
 import { siteOf } from '../../../model/sites';
 import { quorumSetup, witnessKinds } from '../../../model/quorum';
@@ -45,9 +47,9 @@ import {
 import type { ViewInput } from '../input';
 import { isOnlyDestination } from './copies';
 import type { Folding } from './nodes';
-import { diskReplicaCards } from '../replicas';
+import { diskReplicaCards, isAvailabilityGroupRole, secondaryCards } from '../replicas';
 import { countedInImage, namesBehindCount, someNames } from '../image-names';
-import { changedFirst, roleCard, roleOf, stateDetail } from '../roles';
+import { changedFirst, roleCard, roleOf, stateDetail, type Role } from '../roles';
 
 /** All sizes are in px. */
 const gap = 12;
@@ -181,7 +183,9 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
   const state = own === 'online' ? quorum : own;
   const id = ids.witness(witness ?? '');
   const name = !isAboutWitness ? 'Quorum' : witnessKinds[model] === 'account' ? 'Cloud witness' : 'Witness';
-  const card: Card = { ...elementCard(id, 'witness', name, state), element: input.cluster.quorum && id };
+  const server = witnessServerOf(input.cluster);
+  const members = server && [{ id: ids.server(server.name) }];
+  const card: Card = { ...elementCard(id, 'witness', name, state), element: input.cluster.quorum && id, members };
   const color: ColorRole = stateDetail(quorum)?.detailColor ?? 'muted';
   const place = witness === undefined ? 'no witness' : isWitness ? witness : `witness on disk “${witness}”`;
   const description = own === 'online' ? place : `${place}: ${own}`;
@@ -189,12 +193,13 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
   const tally = isAboutWitness ? clusterVotes({ text: count, isForced }) : count;
   const blockOf = (width: number): LayoutBlock => {
     if (input.sites.length > 1) {
-      const site = isWitness ? input.cluster.sites.get(input.cluster.settings?.values.witness_site?.key) : undefined;
+      const site = witnessSiteOf(input.cluster);
+      const location = [server && `on ${server.name}`, site && `in ${site}`].filter(Boolean).join(' ');
       const trouble = stateDetail(own);
       const detail = joinDetails(
         trouble?.detail,
         isForced ? 'The cluster runs with forced quorum' : tally,
-        site && `in ${site.name}`,
+        isWitness ? location : undefined,
       );
       return cardBlock(
         { ...card, bold: true, detail, detailColor: trouble?.detailColor ?? color, description: place },
@@ -293,22 +298,18 @@ function serviceBlock(service: MachineCluster, width: number, input: ViewInput, 
   const card = serviceCard(service, input);
   const isFolded = folding.storage === true;
   const groups = (service.kind === 'guest_cluster' ? service.groups : []).map((group) => roleOf(group, input));
-  const roles = mergeAlike(
-    groups.filter((role) => !isFolded || role.from !== undefined || role.state !== 'online'),
-    input,
-    {
-      scope: card.id,
-      over: maxCards,
-      keyOf: ({ state, from }) => `${state}/${String(from !== undefined)}`,
-    },
-  ).map((entry): Card => {
+  const hasChanged = ({ from, state }: Role): boolean => from !== undefined || state !== 'online';
+  const shown = groups.filter((role) => !isFolded || hasChanged(role) || isAvailabilityGroupRole(role));
+  const keyOf = ({ state, from }: Role): string => `${state}/${String(from !== undefined)}`;
+  const roles = mergeAlike(shown, input, { scope: card.id, over: maxCards, keyOf }).map((entry): Card => {
     const own = countedInImage(roleCard(entry, cluster), input);
     const { node, from } = entry.members[0];
     const isPlaced = !entry.toggle && node !== undefined && (from !== undefined || own.detailColor === undefined);
     return isPlaced ? { ...own, detail: `on ${node}` } : own;
   });
   const title: Card = { ...card, style: 'frame', detailPlace: isFolded ? 'behind' : 'auto' };
-  return frame(title, width, cardGrid(roles, width - 2 * padding));
+  const replicas = secondaryCards(membersOf(cluster, service), groups.filter(isAvailabilityGroupRole), card.id, input);
+  return frame(title, width, cardGrid([...roles, ...replicas], width - 2 * padding));
 }
 
 /** Lays out the guest clusters and NLB clusters. */
