@@ -183,6 +183,30 @@ describe('the Network view', () => {
     expect(new Set(steps.map((step) => shapeOf(step, 'switch:SAN2').y)).size).toBe(1);
   });
 
+  it.each([540, 460])('keeps merged nodes together, short and never named in red in a run, in %d px', async (width) => {
+    const text = racks(1, 8).replaceAll('HV', 'FRA-HYPERV-0');
+    for (const step of stepsOf(text, ['0s fail node FRA-HYPERV-03'])) {
+      const diagram = await draw(step, { view, width });
+      const merged = diagram.shapes.find(({ name }) => name === '7 nodes');
+      const svg = diagram.drawing.children
+        .filter((child) => typeof child !== 'string')
+        .find(({ key }) => key === merged?.id);
+      const texts = (svg && toSvgText(svg).match(/<text.*?<\/text>/g)) ?? [];
+      expect(namesOf(diagram, 'node')).toEqual(['7 nodes', 'FRA-HYPERV-03']);
+      expect(merged?.accessibleName).toContain('FRA-HYPERV-01');
+      expect(texts.length).toBeLessThanOrEqual(4);
+      expect(texts.filter((line) => line.includes(panelInk('failed')) && line.includes('FRA'))).toEqual([]);
+    }
+  });
+
+  it('has the headings and nodes in its header, and no line', async () => {
+    const { shapes, headerHeight = 0 } = await diagramOf(sitesWith([8, 8], 4), { view });
+    const inHeader = shapes.filter(({ y, height }) => y + height <= headerHeight);
+    expect(inHeader).toEqual(shapes.filter(({ y }) => y < headerHeight));
+    expect(inHeader.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['site', 'link', 'node']));
+    expect(inHeader.filter(({ kind }) => kind === 'network' || kind === 'switch')).toEqual([]);
+  });
+
   it('takes the node of a selected adapter out of its merged card', async () => {
     const diagram = await diagramOf(racks(1, 8), { view, selected: 'adapter:HV2/NIC3' });
     expect(namesOf(diagram, 'node')).toEqual(['7 nodes', 'HV2']);

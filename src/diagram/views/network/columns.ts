@@ -38,6 +38,8 @@ export interface Column {
   readonly id: string;
   readonly name: string;
   readonly card: Card;
+  /** For merged columns: cards with fewer names, in case `card` takes too many lines. */
+  readonly shorterCards?: readonly Card[];
   readonly ports: readonly Port[];
   /** The keys of its site and its rack. */
   readonly site?: string | undefined;

@@ -3,7 +3,7 @@
 import { groupBy, sum } from '../../../util/arrays';
 import type { Box } from '../../diagram';
 import { cardBlock, row, stack, type Canvas, type LayoutBlock, type LineStyle, type Point } from '../../layout/blocks';
-import { layOutText, lineHeight, naturalWidth } from '../../layout/card';
+import { layOutText, lineHeight, naturalWidth, type Card } from '../../layout/card';
 import { smallGlyph } from '../../paint/cards';
 import { filledBox } from '../../paint/marks';
 import { stateLook } from '../../paint/states';
@@ -38,6 +38,8 @@ const rowGap = 7;
 /** Keeps high stacks of adapters on different lines apart. */
 const cellMargin = 6;
 const dotSize = 9;
+/** The lines below the name of a column. A run keeps them free for what happens, so that the rows stay in place. */
+const detailLines = { atRest: 4, inRun: 3 } as const;
 
 /** Draws a connection without an adapter around a point. */
 export function dot(x: number, y: number): Tree {
@@ -95,6 +97,15 @@ function sizeColumns(groups: readonly ColumnGroup[], widths: readonly number[], 
     });
 }
 
+/** Returns the longest card of a column that stays short, or else its shortest. */
+function fittedHead({ column, x, width }: SizedColumn, maxLines: number) {
+  const cards = [column.card, ...(column.shorterCards ?? [])].map((card) => headOf({ ...column, card }));
+  const isShort = (card: Card): boolean =>
+    layOutText(card, width).lines.filter(({ isDetail }) => isDetail).length <= maxLines;
+  const card = cards.find(isShort) ?? cards.at(-1) ?? column.card;
+  return { ...card, x, width, text: layOutText(card, width), marks: [] };
+}
+
 /** The headings, and the cards of the columns. */
 function headerBlock({ groups, siteLinks }: Grid, columns: readonly SizedColumn[], input: PreviewInput): LayoutBlock {
   const headings = groups.flatMap(({ heading, columns: own }) => {
@@ -102,13 +113,12 @@ function headerBlock({ groups, siteLinks }: Grid, columns: readonly SizedColumn[
     const width = sum(sized.map((each) => each.width + columnGap)) - columnGap;
     return heading ? [{ card: heading, x: sized[0]?.x ?? 0, width }] : [];
   });
-  const heads = columns.map(({ column, x, width }) => {
-    const card = headOf(column);
-    return { ...card, x, width, text: layOutText(card, width), marks: [] };
-  });
-  // A run keeps two lines for what happens to a node, so that the rows stay in place.
-  const kept = heads.map((head) => layOutText({ ...head, detail: undefined }, head.width).height + 2 * lineHeight - 2);
   const isStepping = input.source.run !== undefined && input.options.isImage !== true;
+  const maxLines = isStepping ? detailLines.inRun : detailLines.atRest;
+  const heads = columns.map((column) => fittedHead(column, maxLines));
+  const kept = heads.map(
+    (head) => layOutText({ ...head, detail: undefined }, head.width).height + maxLines * lineHeight - 2,
+  );
   const height = Math.max(...heads.map(({ text }) => text.height), ...(isStepping ? kept : []));
   const width = Math.max(...heads.map((head) => head.x + head.width));
   const place: LayoutBlock['place'] = (canvas, left, y) => {
@@ -125,7 +135,7 @@ function drawBus(canvas: Canvas, bus: Bus, start: Point, cells: readonly Box[]):
 }
 
 /** Lays out the picture. It is wider than the input asks for if its columns do not fit. */
-export function gridBlock(grid: Grid, input: PreviewInput): LayoutBlock {
+export function gridBlock(grid: Grid, input: PreviewInput): LayoutBlock & { readonly headerHeight: number } {
   const { buses, groups, uplinks } = grid;
   const indent = uplinksWidth(uplinks);
   const [cardWidth = 0, ...widths] = shareWidth(buses, groups, input.width - indent);
@@ -169,5 +179,6 @@ export function gridBlock(grid: Grid, input: PreviewInput): LayoutBlock {
     }
     canvas.lines.push(...uplinkLines(uplinks, cards));
   };
-  return { width: header.width, height: header.height + sum(rows.map(({ height }) => height + rowGap)), place };
+  const rowsHeight = sum(rows.map(({ height }) => height + rowGap));
+  return { width: header.width, height: header.height + rowsHeight, headerHeight: header.height + 3, place };
 }

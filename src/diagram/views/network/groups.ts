@@ -6,7 +6,7 @@ import { formatCount } from '../../../util/text';
 import type { ShapeKind } from '../../diagram';
 import { mergeAlike, type MergedEntry } from '../../filter/merge';
 import { ids } from '../../ids';
-import { isNameRange, joinDetails } from '../../labels';
+import { formatNameRange, isNameRange, joinDetails } from '../../labels';
 import type { Card } from '../../layout/card';
 import { elementCard } from '../elements';
 import { namesBehindCount, withImageNames } from '../image-names';
@@ -43,48 +43,51 @@ function portKey({ bus, adapter, cable, problem }: Port, { preview }: PreviewInp
   return joinDetails(name, cable, detail, state, emphasis, preview?.effects.get(id)?.level);
 }
 
-function alikeKey({ id, card, ports, isAffected, rolesDown }: Column, input: PreviewInput): string {
+function alikeKey({ id, card, ports, isAffected }: Column, input: PreviewInput): string {
   const effect = input.preview?.effects.get(id)?.level;
-  const own = joinDetails(
-    card.kind,
-    card.state,
-    card.detail,
-    effect,
-    isAffected ? 'affected' : undefined,
-    rolesDown ? 'roles down' : undefined,
-  );
+  const own = joinDetails(card.kind, card.state, card.detail, effect, isAffected ? 'affected' : undefined);
   return [own, ...ports.map((port) => portKey(port, input)).toSorted()].join('/');
 }
 
-function mergedCard({ id, members, toggle }: MergedEntry<Column>, input: ViewInput): Card {
-  const [{ card }] = members;
+function namesOf(members: readonly Column[], input: ViewInput): string | undefined {
   const isListed = members.length <= maxListed && !isNameRange(members);
-  const names = isListed
-    ? members.map(({ name }) => name).join(', ')
-    : namesBehindCount(members, withImageNames(input));
-  return {
-    ...card,
-    id,
-    element: undefined,
-    members,
-    toggle,
-    name: formatCount(members.length, card.kind),
-    detail: joinDetails(names, card.detail),
-  };
+  return isListed ? members.map(({ name }) => name).join(', ') : namesBehindCount(members, withImageNames(input));
 }
 
-function withRolesDown(card: Card, columns: readonly Column[]): Card {
+function mergedCard({ id, members, toggle }: MergedEntry<Column>, names: string | undefined): Card {
+  const [{ card }] = members;
+  const name = formatCount(members.length, card.kind);
+  return { ...card, id, element: undefined, members, toggle, name, detail: joinDetails(names, card.detail) };
+}
+
+function withRolesDown(card: Card, columns: readonly Column[], detailColor: Card['detailColor']): Card {
   const count = sumBy(columns, ({ rolesDown }) => rolesDown);
   if (count === 0) return card;
-  return { ...card, detail: joinDetails(card.detail, `${formatCount(count, 'role')} down`), detailColor: 'failed' };
+  return { ...card, detail: joinDetails(card.detail, `${formatCount(count, 'role')} down`), detailColor };
+}
+
+/** Returns the cards that can head merged columns, from the longest to the shortest. An image has no hover for the names. */
+function mergedHeads(entry: MergedEntry<Column>, input: ViewInput): readonly [Card, ...Card[]] {
+  const { members } = entry;
+  const names = namesOf(members, input);
+  // The names have the color of the detail, so the roles do not change it.
+  const named = (text: string | undefined): Card =>
+    withRolesDown(mergedCard(entry, text), members, members[0].card.detailColor);
+  if (input.options.isImage === true) return [named(names)];
+  const counted = withRolesDown(mergedCard(entry, undefined), members, 'failed');
+  const shorter = [named(formatNameRange(members)), counted].map((card) => ({
+    ...card,
+    description: joinDetails(names, card.description),
+  }));
+  return [named(names), ...shorter];
 }
 
 /** The adapters of the first node stand for those of all. */
 function mergedColumn(entry: MergedEntry<Column>, input: ViewInput): Column {
   const { id, members, toggle } = entry;
   const [first] = members;
-  if (!toggle) return { ...first, card: withRolesDown(first.card, members) };
-  const card = withRolesDown(mergedCard(entry, input), members);
+  if (!toggle) return { ...first, card: withRolesDown(first.card, members, 'failed') };
+  const [card, ...shorterCards] = mergedHeads(entry, input);
   const ports = first.ports.map((port): Port => {
     const { adapter } = port;
     if (!adapter) return port;
@@ -92,7 +95,7 @@ function mergedColumn(entry: MergedEntry<Column>, input: ViewInput): Column {
     const merged = { id: `${id}>${adapter.id}`, element: undefined, members: all, toggle, description: port.cable };
     return { ...port, adapter: { ...adapter, ...merged } };
   });
-  return { id, name: card.name, card, ports };
+  return { id, name: card.name, card, shorterCards, ports };
 }
 
 interface Merging {
@@ -132,7 +135,7 @@ function arrange(all: readonly Column[], { kinds, hasRacks }: Merging, input: Pr
     const rule = { scope: `cabled:${heading?.id ?? ''}`, over: kinds.length > 0 ? 1 : Infinity, keyOf, keep };
     const entries = mergeAlike(byPlace.get(place) ?? [], input, rule);
     const open = entries.filter(({ toggle }) => toggle?.unfolded === true);
-    unfolded.push(...open.map((entry) => mergedCard(entry, input)));
+    unfolded.push(...open.map((entry) => mergedCard(entry, namesOf(entry.members, input))));
     const columns = entries.filter((entry) => !open.includes(entry)).map((entry) => mergedColumn(entry, input));
     return { heading, columns };
   });

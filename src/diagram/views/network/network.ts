@@ -9,7 +9,7 @@ import { legend } from '../../layout/legend';
 import { hasCabling } from '../../links';
 import { deviceCard } from '../elements';
 import { someNames } from '../image-names';
-import type { View, ViewInput } from '../input';
+import { margins, type View, type ViewInput } from '../input';
 import { linkCards, shownLinks } from '../overview/sites';
 import { rolesOf } from '../roles';
 import { withEffect, withEffectColors, type PreviewInput } from '../selection';
@@ -66,7 +66,9 @@ export function networkView(input: PreviewInput): View {
   const areLinksDrawn = input.sites.length <= maxLinkedSites;
   const grid: Grid = { buses: shownBuses(buses, groups), groups, uplinks, siteLinks: areLinksDrawn ? links : [] };
   const folds = unfolded.map((card) => cardBlock({ ...card, style: 'plain' }, width));
-  const picture = stack([...folds, gridBlock(grid, input)], 4);
+  const crossings = gridBlock(grid, input);
+  const picture = stack([...folds, crossings], 4);
+  const headerHeight = margins.top + picture.height - crossings.height + crossings.headerHeight;
   const below = stack(
     [
       outsideLine(input),
@@ -77,5 +79,5 @@ export function networkView(input: PreviewInput): View {
     7,
   );
   const signs = networkLegend(grid, withEffectColors(stack([picture, below], 0), input), width);
-  return { block: withEffectColors(stack([picture, signs, below], 10), input), sentence };
+  return { block: withEffectColors(stack([picture, signs, below], 10), input), sentence, headerHeight };
 }

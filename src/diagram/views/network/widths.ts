@@ -60,7 +60,6 @@ function widthsOfColumn(column: Column, forHeading: number): Widths {
   );
   const widest = (forHead: number, measure: (adapter: Card) => number): number =>
     Math.max(size.min, forHeading, forHead, ...cells.flat().map((adapter) => measure(adapter) + 2 * cellInset));
-  const shortHead = head.toggle ? longestWordWidth(head) : shortNameWidth(head, shortName.head);
   const forDetail = head.kind === 'storage' || head.toggle ? detail.long : detail.short;
   const forPaths = head.kind === 'storage' ? detail.short : 0;
   const grows = head.kind !== 'outside';
@@ -69,7 +68,7 @@ function widthsOfColumn(column: Column, forHeading: number): Widths {
     fitting: widest(Math.max(longestWordWidth(head), forPaths), (adapter) =>
       shortNameWidth(adapter, shortName.adapter),
     ),
-    shortNames: shortHead,
+    shortNames: shortNameWidth(head, shortName.head),
     busNames: 0,
     names: Math.min(size.max, widest(nameWidth(head), naturalWidth)),
     sideBySide: Math.max(0, ...cells.map((adapters) => rowWidthOf(adapters) + 2 * cellInset)),
