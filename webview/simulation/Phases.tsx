@@ -5,6 +5,7 @@ import { useRef } from 'preact/hooks';
 import { formatDuration } from '../../src/diagram/labels';
 import { withUnbrokenFigures } from '../../src/diagram/paint/text';
 import type { PhaseView, RunView } from '../../src/protocol/timeline';
+import { formatCount } from '../../src/util/text';
 import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
 import { EventList } from './Events';
@@ -25,12 +26,6 @@ const phaseWidth = 72;
 /** Phases in the list of a wide panel. */
 const maxListed = 8;
 
-/** Returns at most `count` phases around the current one. */
-function around({ view: { phases }, phase }: PhasesProps, count: number): readonly PhaseView[] {
-  const first = Math.max(0, Math.min(phases.indexOf(phase) - Math.floor(count / 2), phases.length - count));
-  return phases.slice(first, first + count);
-}
-
 function classesOf(one: PhaseView, { view: { phases }, phase }: PhasesProps): string {
   return [
     one.last < phase.last ? 'passed' : one === phase ? 'current' : 'later',
@@ -44,34 +39,35 @@ function timeOf(listed: PhaseView, { phase, step, time_ms }: PhasesProps): strin
   return withUnbrokenFigures(listed === phase && step !== phase.stop ? formatDuration(time_ms) : listed.when);
 }
 
-/** The phases in a row at the bottom of the panel. */
-export function Stepper(props: PhasesProps & { readonly width: number }): VNode | null {
-  const { view, phase, goTo, width } = props;
-  if (view.phases.length < 2) return null;
+interface HiddenPhasesProps extends Pick<PhasesProps, 'goTo'> {
+  /** From the nearest to the farthest. */
+  readonly phases: readonly PhaseView[];
+  readonly side: 'earlier' | 'later';
+}
+
+/** Counts the phases that have no space on one side, and leads to the nearest. */
+function HiddenPhases({ phases, side, goTo }: HiddenPhasesProps): VNode | null {
+  const [nearest] = phases;
+  if (!nearest) return null;
+  const name = formatCount(phases.length, `${side} phase`);
   return (
-    <ol class="phases stepper" aria-label="Phases">
-      {around(props, Math.max(3, Math.floor((width - 32) / phaseWidth))).map((one) => (
-        <li key={one.first} class={classesOf(one, props)}>
-          <button
-            type="button"
-            aria-current={one === phase ? 'step' : undefined}
-            onClick={() => goTo(one.stop, one.isWaiting)}
-          >
-            <span class="phase-label">{one.label}</span>
-            <span class="when">{timeOf(one, props)}</span>
-          </button>
-        </li>
-      ))}
-    </ol>
+    <li class="more-phases">
+      <button type="button" title={name} aria-label={name} onClick={() => goTo(nearest.stop, nearest.isWaiting)}>
+        {`+${phases.length}`}
+      </button>
+    </li>
   );
 }
 
-/** `children` explain the current phase. */
-export function PhaseList(props: PhasesProps & { readonly children: ComponentChildren }): VNode {
-  const { phase, goTo, children } = props;
+/** At most `count` phases around the current one, which `children` explain. */
+function PhaseItems(props: PhasesProps & { readonly count: number; readonly children?: ComponentChildren }): VNode {
+  const { view, phase, goTo, count, children } = props;
+  const { phases } = view;
+  const first = Math.max(0, Math.min(phases.indexOf(phase) - Math.floor(count / 2), phases.length - count));
   return (
-    <ol class="phases listed">
-      {around(props, maxListed).map((one) => (
+    <>
+      <HiddenPhases phases={phases.slice(0, first).toReversed()} side="earlier" goTo={goTo} />
+      {phases.slice(first, first + count).map((one) => (
         <li key={one.first} class={classesOf(one, props)}>
           <button
             type="button"
@@ -84,6 +80,26 @@ export function PhaseList(props: PhasesProps & { readonly children: ComponentChi
           {one === phase && children}
         </li>
       ))}
+      <HiddenPhases phases={phases.slice(first + count)} side="later" goTo={goTo} />
+    </>
+  );
+}
+
+/** The phases in a row at the bottom of the panel. */
+export function Stepper(props: PhasesProps & { readonly width: number }): VNode | null {
+  if (props.view.phases.length < 2) return null;
+  return (
+    <ol class="phases stepper" aria-label="Phases">
+      <PhaseItems {...props} count={Math.max(3, Math.floor((props.width - 32) / phaseWidth))} />
+    </ol>
+  );
+}
+
+/** `children` explain the current phase. */
+export function PhaseList(props: PhasesProps & { readonly children: ComponentChildren }): VNode {
+  return (
+    <ol class="phases listed">
+      <PhaseItems {...props} count={maxListed} />
     </ol>
   );
 }
