@@ -72,6 +72,8 @@ export interface DiagramOptions {
   readonly selected?: string | undefined;
   /** Ids of the elements that fail at the same time in the preview. They leave their merged cards. */
   readonly previewed?: readonly string[] | undefined;
+  /** Ids of the elements that the step of a run is about. */
+  readonly stepElements?: readonly string[] | undefined;
   /** The inner width of the details of a preview, in px. The zoom does not apply to it. */
   readonly detailsWidth?: number | undefined;
   /** Dependencies view: the id of an application or role to draw alone, with what it needs. */
@@ -118,6 +120,8 @@ export interface Shape extends Box {
   readonly canRepair: boolean;
   /** Whether the shape matches the search. */
   readonly isMatch: boolean;
+  /** Whether it shows one of `DiagramOptions.stepElements`. */
+  readonly isOfStep?: boolean | undefined;
   /** For a role that can be dragged: the ids of the nodes that can take it. */
   readonly moveTargets: readonly string[] | undefined;
   /** For such a role: the name of its node. */
@@ -213,7 +217,7 @@ export interface Diagram {
     | undefined;
   /** Dependencies view: what the selected element needs directly, such as "DB and (WEB1 or WEB2)". */
   readonly needs?: string | undefined;
-  /** Storage view: the height in px of the row of nodes, which stays visible while the diagram scrolls. */
+  /** Storage and Network: the height in px of the row of nodes, which stays visible while the diagram scrolls. */
   readonly headerHeight?: number | undefined;
   /** undefined without a preview. */
   readonly impact: ImpactDiagram | undefined;

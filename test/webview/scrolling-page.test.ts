@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Diagram, Shape } from '../../src/diagram/diagram';
 import { element } from '../../src/diagram/paint/tree';
+import { sum } from '../../src/util/arrays';
 import { scrollDistance } from '../../webview/diagram/scroll-targets';
+import { racks } from '../diagram/cabled-designs';
+import { clusterWith } from '../diagram/designs';
 import { hasBrowser, type Page } from './harness/browser.mjs';
 import { exampleText, lastOf, send, usePanels } from './panel-page';
 
@@ -18,6 +21,14 @@ async function expectInView(page: Page, selector: string): Promise<void> {
   };
   await expect.poll(() => page.locator(selector).evaluate(isInView), { message: selector }).toBe(true);
 }
+
+/** For frames, whose edges other shapes cover. */
+const isWithinScroller = (page: Page, selector: string): Promise<boolean> =>
+  page.locator(selector).evaluate((frame) => {
+    const { top, bottom } = frame.getBoundingClientRect();
+    const view = frame.closest('.scroller')?.getBoundingClientRect();
+    return view !== undefined && top >= view.top && bottom <= view.bottom;
+  });
 
 const scrollToEnd = (page: Page) => page.locator('main .scroller').evaluate((one) => one.scrollTo(0, one.scrollHeight));
 
@@ -77,7 +88,8 @@ describe.skipIf(!hasBrowser)('zoom and scrolling (needs scripts/workbench)', () 
   const open = usePanels();
   const large = { view: 'dependencies', size: [460, 600], replace: largeDiagram } as const;
   const faults = ['0s fail node LAB-02'];
-  const laidOut = (page: Page, width: number) => page.locator(`.drawing svg[viewBox^="0 0 ${width} "]`).waitFor();
+  const laidOut = (page: Page, width: number) =>
+    page.locator(`.drawing svg[viewBox^="0 0 ${width} "]`).last().waitFor();
 
   it.each([
     [-100, 400],
@@ -153,5 +165,53 @@ describe.skipIf(!hasBrowser)('zoom and scrolling (needs scripts/workbench)', () 
     for (const part of [shape('volume'), '.headline', '.phases']) await expectInView(page, part);
     await scrollToEnd(page);
     await expectInView(page, '.phases');
+  });
+
+  const sixVolumes = clusterWith({ nodes: 4, machines: 36, volumes: 6 });
+  const lateVolume = ['0s fail disk CSV1', '1s fail disk CSV6', '1m repair disk CSV6'];
+  const scrollTop = (page: Page) => page.locator('main .scroller').evaluate((view) => view.scrollTop);
+
+  it.each([
+    ['overview', 'storage:SAN'],
+    ['dependencies', 'disk:CSV6'],
+    ['storage', 'disk:CSV6'],
+  ] as const)('in %s, the failure of a volume shows %s, and leaves the focus', async (view, id) => {
+    const page = await open(sixVolumes, { view, size: [540, 600], faults: lateVolume });
+    await button(page, 'Next').click();
+    await page.locator('.headline:has-text("CSV6 fails")').waitFor();
+    await expect.poll(() => isWithinScroller(page, shape(id))).toBe(true);
+    expect(await button(page, 'Next').evaluate((next) => next.matches(':focus'))).toBe(true);
+  });
+
+  it('a diagram that the user has scrolled stays there until the next step', async () => {
+    const page = await open(sixVolumes, { view: 'storage', size: [540, 600], faults: lateVolume });
+    await scrollToEnd(page);
+    await page.locator('.scroller[data-scrolled]').waitFor();
+    await page.setViewportSize({ width: 560, height: 560 });
+    await laidOut(page, 560);
+    expect(await page.locator(shape('disk:CSV1')).evaluate((row) => row.getBoundingClientRect().top)).toBeLessThan(0);
+  });
+
+  it.each([
+    [780, true],
+    [380, false],
+  ])('in a panel of %d px, the nodes of Network stay on the screen: %s', async (height, stays) => {
+    const page = await open(racks(4, 4), { view: 'network', size: [540, height], faults: ['0s fail node HV16'] });
+    await expectInView(page, shape('node:HV16'));
+    const top = async () => (await page.locator(shape('node:HV16')).boundingBox())?.y;
+    const before = await top();
+    await page.locator('main .scroller').evaluate((view) => view.scrollBy(0, 150));
+    expect(await scrollTop(page)).toBeGreaterThanOrEqual(150);
+    expect((await top()) === before).toBe(stays);
+  });
+
+  it.each([540, 1000])('in %d px, the phases without space are counted, and can be reached', async (width) => {
+    const twice = ['0s fail node LAB-02', '1h repair node LAB-02', '2h fail node LAB-03', '3h repair node LAB-03'];
+    const page = await open(lab, { size: [width, 780], faults: twice });
+    const counts = async () => (await page.locator('.more-phases').allInnerTexts()).map(Number);
+    const [later = 0] = await counts();
+    await button(page, `${later} later phases`).click();
+    await page.getByRole('button', { name: /^\d+ earlier phases$/ }).waitFor();
+    expect(sum(await counts())).toBe(later);
   });
 });

@@ -5,6 +5,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Diagram, Shape } from '../../src/diagram/diagram';
 import { ids } from '../../src/diagram/ids';
 import type { Tree } from '../../src/diagram/paint/tree';
+import type { Step } from '../../src/protocol/diagram';
 import { elementMenu, menuContext } from '../../src/protocol/element-menu';
 import { renderDrawing } from '../shared/drawing';
 import { useDoubleClick } from './double-click';
@@ -13,7 +14,7 @@ import type { SendFromPanel } from './host';
 import { shapeAfterKey } from './navigation';
 import { scrollByDrag } from './pointer-drag';
 import { canDrag, DragFeedback, useRoleDrag } from './RoleDrag';
-import { changedShapes, isInHeader } from './scroll-targets';
+import { isInHeader, shapesOfStep } from './scroll-targets';
 import { elementOfShape, type DiagramScrolling } from './scrolling';
 import type { PanelAction } from './state';
 
@@ -88,12 +89,16 @@ interface DrawingProps {
   /** As the page knows it. The diagram may show it under another id. */
   readonly selected: string | undefined;
   /** The step of the simulation that the diagram shows. */
-  readonly step: number | undefined;
+  readonly step: Step | undefined;
   readonly act: (action: PanelAction) => void;
   readonly send: SendFromPanel;
 }
 
-/** Brings a new selection into view, and what a step has changed. Returns the reference for the element of the drawing. */
+function isSameStep(now: Step | undefined, before: Step | undefined): boolean {
+  return now?.run === before?.run && now?.step === before?.step && now?.isWaiting === before?.isWaiting;
+}
+
+/** Brings a new selection into view, and what a step is about. Returns the reference for the element of the drawing. */
 function useScrolling({ diagram, scale, scrolling, selected, step }: DrawingProps): RefObject<HTMLDivElement | null> {
   const root = useRef<HTMLDivElement>(null);
   const last = useRef<Pick<DrawingProps, 'diagram' | 'step'>>(undefined);
@@ -106,11 +111,11 @@ function useScrolling({ diagram, scale, scrolling, selected, step }: DrawingProp
       const element = diagram.selected;
       if (element !== undefined && element !== before?.diagram.selected)
         return scrolling.isKept(selected) ? undefined : [{ element }];
-      if (step === before?.step) return undefined;
+      if (isSameStep(step, before?.step)) return undefined;
       // The summary of a result stays on the screen.
       if (document.querySelector('.result-summary > *')) return [];
       // A step that is chosen in the events or the time line leaves these on the screen.
-      return document.activeElement?.closest('.below-diagram') ? [] : changedShapes(diagram, before?.diagram);
+      return document.activeElement?.closest('.below-diagram') ? [] : shapesOfStep(diagram, before?.diagram);
     };
     scrolling.update(diagram, scale, targets());
     // The focused shape may have been replaced by another of its element.
@@ -124,7 +129,7 @@ export function Drawing(props: DrawingProps): VNode {
   const { uri, diagram, scale, scrolling, step, act, send } = props;
   const { drawing, shapes, title, width, headerHeight = 0 } = diagram;
   const isSimulating = step !== undefined;
-  useMotion(diagram, step);
+  useMotion(diagram, step?.step);
   const root = useScrolling(props);
   const [drag, press] = useRoleDrag(diagram, isSimulating, scrolling, send);
   const menuOf = ({ element, kind, state, findings, canForce, canRepair }: Shape): string | undefined =>

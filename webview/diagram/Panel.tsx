@@ -163,7 +163,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
         scale={scale}
         scrolling={scrolling}
         selected={selected}
-        step={run?.currentStep.step}
+        step={run?.currentStep}
         act={act}
         send={send}
       />

@@ -24,39 +24,30 @@ export function spanToShow(diagram: Diagram, shape: Shape, space: number): Verti
   return [start, Math.min(bottom, start + space)];
 }
 
+function onePerElement(shapes: readonly Shape[]): readonly Shape[] {
+  return shapes.filter((shape) => (ownShape(shapes, shape.element) ?? shape) === shape);
+}
+
 /** Returns one shape for each element that matches the search, and the merged cards with further matches. */
 export function matchingShapes(shapes: readonly Shape[]): readonly Shape[] {
-  const matches = shapes.filter(({ isMatch }) => isMatch);
-  return matches.filter((shape) => (ownShape(matches, shape.element) ?? shape) === shape);
+  return onePerElement(shapes.filter(({ isMatch }) => isMatch));
 }
 
 export function isInHeader({ headerHeight = 0 }: Diagram, { y, height }: Box): boolean {
   return y + height <= headerHeight;
 }
 
-function isInside({ x, y }: Box, frame: Box): boolean {
-  return x >= frame.x && x < frame.x + frame.width && y >= frame.y && y < frame.y + frame.height;
-}
-
 /**
- * Returns what a step has changed or, without a diagram before it, what has failed or is pending. If the selected shape
- * contains changes, only those count; otherwise, in the Dependencies view, those of the first pieces that have any.
+ * Returns the shapes of the elements that a step is about. If the view has none, returns what the step has changed or,
+ * without a diagram before it, what has failed or is pending.
  */
-export function changedShapes(diagram: Diagram, before: Diagram | undefined): readonly Shape[] {
-  const { view, shapes, selected } = diagram;
+export function shapesOfStep({ shapes }: Diagram, before: Diagram | undefined): readonly Shape[] {
+  const own = shapes.filter(({ isOfStep }) => isOfStep);
+  if (own.length > 0) return onePerElement(own);
   const earlier = new Map(before?.shapes.map(({ id, accessibleName }) => [id, accessibleName]));
-  const changed = shapes.filter(({ id, accessibleName, state }) =>
+  return shapes.filter(({ id, accessibleName, state }) =>
     before ? earlier.get(id) !== accessibleName : stateLook(state)?.tint !== undefined,
   );
-  const frame = ownShape(shapes, selected);
-  const inFrame = changed.filter((shape) => frame && isInside(shape, frame));
-  if (inFrame.length > 0) return inFrame;
-  // The Storage view puts the most important change first.
-  const first = changed.find(({ kind }) => kind !== 'node' && kind !== 'storage');
-  if (view === 'storage' && first) return [first];
-  if (view !== 'dependencies' || !changed[0]) return changed;
-  const [, bottom] = rowAround(diagram, changed[0]);
-  return changed.filter(({ y }) => y < bottom);
 }
 
 /** Along one axis, in px. */

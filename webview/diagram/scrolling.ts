@@ -20,6 +20,9 @@ const margin = 8;
 /** A clicked shape only moves if the details would cover this much of its top, in px. */
 const keptHeight = 44;
 
+/** A header that would cover more of the view scrolls with the diagram. */
+const maxHeaderShare = 0.5;
+
 export class DiagramScrolling {
   private parts: { readonly drawing: Element; readonly scroller: HTMLElement } | undefined;
   private diagram: Diagram | undefined;
@@ -125,14 +128,18 @@ export class DiagramScrolling {
     const { parts, diagram, scale, keptAt } = this;
     if (!parts || !diagram) return;
     const { drawing, scroller } = parts;
-    const shapes = this.shapes().filter((shape) => !isInHeader(diagram, shape));
-    const [first] = shapes;
-    if (!first) return;
-    if (keptAt !== undefined) scroller.scrollTop += this.topOf(first) - keptAt;
+    const headerHeight = (diagram.headerHeight ?? 0) * scale;
+    const isHeaderFixed = headerHeight <= maxHeaderShare * scroller.clientHeight;
+    scroller.toggleAttribute('data-fixed-header', isHeaderFixed);
+    const shapes = this.shapes();
+    if (shapes.length === 0) return;
+    const inBody = shapes.filter((shape) => !isHeaderFixed || !isInHeader(diagram, shape));
+    const [first] = inBody;
+    if (first && keptAt !== undefined) scroller.scrollTop += this.topOf(first) - keptAt;
     const [view, { left, top }] = [scroller.getBoundingClientRect(), drawing.getBoundingClientRect()];
-    const from = view.top + (diagram.headerHeight ?? 0) * scale + margin;
+    const from = view.top + (isHeaderFixed ? headerHeight : 0) + margin;
     const to = view.top + scroller.clientHeight - margin;
-    const spans = shapes.map((shape): VerticalSpan =>
+    const spans = inBody.map((shape): VerticalSpan =>
       keptAt === undefined
         ? spanToShow(diagram, shape, (to - from - 1) / scale)
         : [shape.y, shape.y + Math.min(shape.height, keptHeight)],
@@ -147,7 +154,7 @@ export class DiagramScrolling {
         [from, to],
       ),
     );
-    if (keptAt !== undefined) this.keptAt = this.topOf(first);
+    if (first && keptAt !== undefined) this.keptAt = this.topOf(first);
     this.notePosition();
   }
 }

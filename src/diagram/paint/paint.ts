@@ -5,7 +5,7 @@ import { addFindings } from '../anchors';
 import type { Diagram, FindingCount, Picture, Shape } from '../diagram';
 import type { Canvas, PlacedCard } from '../layout/blocks';
 import { forcibleElements } from '../views/forcing';
-import { markedState, type ViewInput } from '../views/input';
+import { markedState, shownId, type ViewInput } from '../views/input';
 import { repairableElements } from '../views/repairs';
 import { kindNames } from '../labels';
 import { describeEffect } from '../preview';
@@ -72,6 +72,7 @@ export function paint(
   const forcible = forcibleElements(input);
   const repairable = repairableElements(input);
   const badges = badgesOf(canvas.cards, input);
+  const stepElements = new Set(options.stepElements?.map((id) => shownId(input.cluster, options, id)));
   const shapes: Shape[] = [];
   const groups: Tree[] = [];
   const uses = new Map<string, number>();
@@ -103,6 +104,7 @@ export function paint(
       canForce: forcible.has(card.element ?? ''),
       canRepair: repairable.has(card.element ?? ''),
       isMatch,
+      isOfStep: stepElements.size > 0 && elementsOf(card).some((member) => stepElements.has(member.id)),
       moveTargets: card.moveTargets,
       owner: card.owner,
       locations: card.locations,

@@ -326,14 +326,18 @@ const wordings: Readonly<Record<FactKind, Describe>> = {
 /** These follow from the other facts of their phase, so their sentence comes where the last of them happens. */
 const toldLast: ReadonlySet<FactKind> = new Set<FactKind>(['available', 'booted', 'restored', 'notPlaced']);
 
-/** Returns the sentences of some facts in their order, without full stops. */
-export function describeFacts(cluster: Cluster, run: Run, facts: readonly Fact[]): readonly string[] {
+/** Returns the facts that share a sentence, in the order of the sentences. */
+export function groupAlikeFacts(facts: readonly Fact[]): readonly AlikeFacts[] {
   const groups = groupBy(facts, ({ kind, reason, isLive, isAfterMove, event }) =>
     [kind, reason, isLive, isAfterMove, kind === 'action' && formOf(event)].join(),
   );
   const stepOf = (alike: AlikeFacts): number => alike.at(toldLast.has(alike[0].kind) ? -1 : 0)?.step ?? 0;
-  const statements = [...groups.values()]
-    .sort((left, right) => stepOf(left) - stepOf(right))
+  return [...groups.values()].sort((left, right) => stepOf(left) - stepOf(right));
+}
+
+/** Returns the sentences of some facts in their order, without full stops. */
+export function describeFacts(cluster: Cluster, run: Run, facts: readonly Fact[]): readonly string[] {
+  const statements = groupAlikeFacts(facts)
     .flatMap<Explained | string>((alike) => wordings[alike[0].kind](alike, cluster, run))
     .filter((sentence) => sentence !== '')
     .map((sentence) => (typeof sentence === 'string' ? because(sentence, undefined) : sentence));

@@ -2,16 +2,19 @@
 
 import { runResult, untestedSteps, type RunResult } from '../../analysis/result/result';
 import type { Mark } from '../../analysis/verdict/verdict';
+import { idOfSubject } from '../../diagram/subjects';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
-import type { PhaseView } from '../../protocol/timeline';
+import type { PhaseView, RunPosition } from '../../protocol/timeline';
 import { eventOf, type Run, type TraceEvent } from '../../run/trace';
+import { present } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import { countOf, formatSome, paragraph } from '../../util/text';
 import { fitsHeadline } from '../headline-length';
 import { statedResult } from '../result/headline';
 import { describeAction, describeActionList, describeRefused, verbOf } from './actions';
 import type { Fact, FactKind } from './fact';
-import { describeFacts } from './fact-words';
+import { describeFacts, groupAlikeFacts } from './fact-words';
 import { factsOfPhase } from './facts';
 import { isAnythingDown } from './outage-facts';
 import { phasesOf, type Phase, type PhaseKind } from './phases';
@@ -54,11 +57,21 @@ interface Context {
   readonly facts: readonly Fact[];
 }
 
+const contextOf = memoize((phase: Phase, cluster: Cluster, run: Run): Context => {
+  const phases = phasesOf(run);
+  const previous = phases[phases.indexOf(phase) - 1];
+  return { cluster, run, phase, previous, facts: factsOfPhase(cluster, run, phase, previous?.stop ?? 0) };
+});
+
 function contextsOf(cluster: Cluster, run: Run): readonly Context[] {
-  return phasesOf(run).map((phase, index, phases) => {
-    const previous = phases[index - 1];
-    return { cluster, run, phase, previous, facts: factsOfPhase(cluster, run, phase, previous?.stop ?? 0) };
-  });
+  return phasesOf(run).map((phase) => contextOf(phase, cluster, run));
+}
+
+/** Returns the ids of the elements that a step is about: those in the headline of a phase, or else that of its event. */
+export function elementsOfStep(cluster: Cluster, run: Run, { step, isWaiting }: RunPosition): readonly string[] {
+  const phase = phasesOf(run).find(({ last }) => step + (isWaiting === true ? 1 : 0) <= last);
+  const [headlineFacts] = phase?.stop === step ? groupAlikeFacts(contextOf(phase, cluster, run).facts) : [];
+  return (headlineFacts ?? present(eventOf(run.events, step))).map(({ subject }) => idOfSubject(cluster, subject));
 }
 
 /** The word in the stepper, and the state whose glyph is shown. */

@@ -9,7 +9,7 @@ import { statusesAt } from '../../../src/run/status/statuses';
 import { runToEnd } from '../../../src/util/slices';
 import { phaseStop, phasesOf } from '../../../src/presentation/timeline/phases';
 import { timelineRows } from '../../../src/presentation/timeline/rows';
-import { describePhases, describeRun, runAccount } from '../../../src/presentation/timeline/story';
+import { describePhases, describeRun, elementsOfStep, runAccount } from '../../../src/presentation/timeline/story';
 import { simulate } from '../../../src/simulation/simulate';
 import { databaseDesign } from '../recovery/designs';
 import { example } from './support';
@@ -400,5 +400,25 @@ describe('the account of a run', () => {
     expect(runAccount(cluster, runOf(cluster, ['0s drain node HV-01']))[0]?.[1]).toContain(
       'V1 cannot be moved, because HV-02 does not have enough free memory.',
     );
+  });
+});
+
+describe('the elements that a step is about', () => {
+  const run = runOf(twoNodes, ['0s fail node HostA']);
+
+  it.each([
+    ['Fails', ['node:HostA']],
+    ['Detected', ['node:HostA']],
+    ['Fails over', ['group:VM1', 'group:VM2']],
+  ])('are those of the headline at "%s"', (label, expected) => {
+    const phase = describePhases(twoNodes, run).find((candidate) => candidate.label === label);
+    expect(elementsOfStep(twoNodes, run, { step: phase?.stop ?? 0, isWaiting: phase?.isWaiting })).toEqual(expected);
+  });
+
+  it.each([
+    [0, []],
+    [1, ['node:HostA']],
+  ])('are that of the event at step %d', (step, expected) => {
+    expect(elementsOfStep(twoNodes, run, { step })).toEqual(expected);
   });
 });

@@ -14,6 +14,7 @@ import { hasSameMeaning } from '../../../language/meaning';
 import { includesOf } from '../../../model/includes';
 import { sceneOf } from '../../../presentation/diagram-source';
 import { runCaption } from '../../../presentation/timeline/caption';
+import { elementsOfStep } from '../../../presentation/timeline/story';
 import {
   designChangedNotification,
   diagramRequest,
@@ -121,7 +122,12 @@ export function createDiagrams(
     const currentStep =
       running && stepOf(running, !hasSameMeaning(running.presentation.design.documents, analysis.design.documents));
     const source = sourceOf(uri, analysis, checking ? [] : analysis.findings);
-    const options = { ...params, previewed: running || checking ? [] : elementsToFail(cluster, params.previewed) };
+    const shown = running?.presentation;
+    const options = {
+      ...params,
+      previewed: running || checking ? [] : elementsToFail(cluster, params.previewed),
+      stepElements: shown && elementsOfStep(shown.design.cluster, shown.run, shown),
+    };
     const { status, preview } = previewOf(uri, analysis, options.previewed);
     const drawn = await drawDiagram(source, options, layout, preview);
     const diagram = { ...drawn, whatIf: whatIfOf(cluster, options, status, preview) };
