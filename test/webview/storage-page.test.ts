@@ -47,7 +47,7 @@ describe.skipIf(!hasBrowser)('the Storage view in the panel (needs scripts/workb
     if (!row || !column) throw new Error('The cell is not drawn.');
     await page.locator(`[data-id="disk:CSV1>${id}"]`).hover();
     await page.mouse.down();
-    await page.mouse.move(column.x + 10, row.y + row.height - 6, { steps: 2 });
+    for (const x of [12, 10]) await page.mouse.move(column.x + x, row.y + row.height - 6);
     await page.getByText(hint).waitFor();
     await page.mouse.up();
     expect((await lastOf(page, 'dropOnDisk')) ?? (await lastOf(page, 'drop'))).toEqual(message);

@@ -57,7 +57,16 @@ function namesOf(members: readonly Column[], input: ViewInput): string | undefin
 function mergedCard({ id, members, toggle }: MergedEntry<Column>, names: string | undefined): Card {
   const [{ card }] = members;
   const name = formatCount(members.length, card.kind);
-  return { ...card, id, element: undefined, wholeName: undefined, members, toggle, name, detail: joinDetails(names, card.detail) };
+  return {
+    ...card,
+    id,
+    element: undefined,
+    wholeName: undefined,
+    members,
+    toggle,
+    name,
+    detail: joinDetails(names, card.detail),
+  };
 }
 
 function withRolesDown(card: Card, columns: readonly Column[], detailColor: Card['detailColor']): Card {

@@ -152,7 +152,7 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
   const blockOf = (width: number): LayoutBlock => {
     if (folding.storage === true) {
       const change = isWorking && paths === undefined && disks.length > 0 ? describeChanges(disks, input) : {};
-      return cardBlock({ ...card, ...change, style: 'card', bold: true }, width);
+      return cardBlock({ ...card, ...change, members: disks, style: 'card', bold: true }, width);
     }
     const keyOf = ({ kind, state, from }: OwnedDisk): string => `${kind}/${state}/${String(from !== undefined)}`;
     const over = Math.max(maxCards, 2 * Math.floor(width / minCardWidth));
