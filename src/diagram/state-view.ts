@@ -164,7 +164,8 @@ export function stateViewOf(cluster: Cluster, state: ClusterState | undefined, d
       const group = groupOf(disk);
       if (group) return ownerOf(group);
       if (!disk.values.clustered || inside.has(disk.key)) return undefined;
-      return nameOfNode(record.text('disk', disk.name, 'owner')?.toLowerCase()) ?? lowestUp();
+      const owner = record.text('disk', disk.name, 'owner');
+      return nameOfNode(owner?.toLowerCase()) ?? owner ?? lowestUp();
     },
     guestClusterOf: (disk) => inside.get(disk.key),
     hostOf,

@@ -146,6 +146,8 @@ export interface SheetRow {
 export type FromMachineTable =
   | FromEffectsBar
   | TableEdit
+  /** What is still being typed. It becomes a change if the tab is hidden or closed, which ends the page without an event. */
+  | { readonly type: 'typed'; readonly rows: readonly RowTexts[] }
   | { readonly type: 'view'; readonly view: TableView }
   | { readonly type: 'select'; readonly elements: readonly string[] }
   /** A pasted sheet with titles gets the preview of an update. */

@@ -46,13 +46,19 @@ function guestSystemState(state: ClusterState, name: string): string {
   return guest === 'stopped' ? 'down' : guest;
 }
 
+/** A saved run does not say where a virtual machine is if it does not know its role. */
+export function isMachineRecorded(cluster: Cluster, state: ClusterState | undefined, machine: VirtualMachine): boolean {
+  const group = cluster.groups.get(machine.group);
+  return isRecorded(state, machine) && (!group || isRecorded(state, group));
+}
+
 function machineState(cluster: Cluster, state: ClusterState, machine: VirtualMachine): string {
-  if (!isRecorded(state, machine)) return notRecorded;
+  if (!isMachineRecorded(cluster, state, machine)) return notRecorded;
   const { name, values } = machine;
   const group = cluster.groups.get(machine.group);
   const isWanted = values.state === 'running' && (!group || shouldRun(group));
   const guest = guestSystemState(state, name);
-  if (!group || !isRecorded(state, group)) return guest === 'down' && !isWanted ? 'offline' : guest;
+  if (!group) return guest === 'down' && !isWanted ? 'offline' : guest;
   const own = read(state, 'resource', name, 'state') ?? 'offline';
   if (own !== 'online' && !isRecorded(state, { kind: 'resource', name })) return guest;
   if (own === 'offline' && !isWanted) return own;

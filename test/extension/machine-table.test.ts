@@ -75,3 +75,16 @@ describe('edits that wait in the table of virtual machines', () => {
     });
   });
 });
+
+describe('a cell of the table that is still being typed in', () => {
+  it.each(['is hidden', 'is closed'] as const)('is entered once if the tab %s', async (event) => {
+    const tab = await openTable();
+    tab.send({ type: 'typed', rows: [{ id: '1', texts: { memory: '4' } }] });
+    tab.send({ type: 'change', rows: [{ id: '1', texts: { memory: '41' } }] });
+    tab.send({ type: 'typed', rows: [{ id: '2', texts: { memory: '42' } }] });
+    await vi.waitFor(() => expect(desktop.calls).toEqual(['vm:A 41']));
+    meanwhile[event](tab);
+    tab.dispose();
+    await vi.waitFor(() => expect(desktop.calls).toEqual(['vm:A 41', 'vm:B 42']));
+  });
+});

@@ -105,12 +105,19 @@ describe('a saved run', () => {
     ['a new application', `${design}application New { needs = Web }`, 'application New'],
     ['a renamed virtual machine', design.replaceAll('Web', 'Portal'), 'virtual_machine Portal'],
     ['a renamed application', design.replaceAll('Shop', 'Store'), 'application Store'],
+    ['a virtual machine in a renamed role', design.replace('group Jira', 'group Tickets'), 'virtual_machine Jira'],
     ['a renamed node', design.replaceAll('N1', 'N9'), 'node N9'],
   ])('has no state for %s, and keeps its outages', (_, text, key) => {
     const shown = reopened(saved, text);
     expect(shownAt(shown, end)[key]).toBe('not recorded');
     expect(describeResult(...shown).headline).toBe(describeResult(...saved).headline);
     expect(runResult(...shown).affected.map(({ subject }) => subject.name)).toEqual(['Web']);
+  });
+
+  it('keeps the owner of a volume if that node is renamed', () => {
+    const ownersAt = ([cluster, run]: Shown) =>
+      cluster.disks.all.map(stateViewOf(cluster, historyOf(run).at(0)).ownerOfDisk);
+    expect(ownersAt(reopened(saved, design.replaceAll(/N([123])/g, 'M$1')))).toEqual(ownersAt(saved));
   });
 
   it.each([

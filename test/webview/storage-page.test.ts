@@ -37,7 +37,7 @@ describe.skipIf(!hasBrowser)('the Storage view in the panel (needs scripts/workb
 
   it.each([
     ['CSV2', 'LAB-03', 'Move it to LAB-03, and its files to CSV2', { ...toCsv2, node: 'LAB-03' }],
-    ['CSV2', 'LAB-01', 'Move its files to CSV2', { ...toCsv2, node: 'LAB-01' }],
+    ['CSV2', 'LAB-01', 'Move its files to CSV2', toCsv2],
     ['CSV1', 'LAB-03', 'Make LAB-03 the owner', { type: 'drop', id, node: 'LAB-03' }],
     ['CSV1', 'LAB-01', 'Drop it on another node', undefined],
   ])('takes a virtual machine in the cell of %s and %s', async (disk, node, hint, message) => {

@@ -109,7 +109,7 @@ export function useRoleDrag(
     const id = role.element;
     if (!target || !accepts(target, role) || id === undefined) return;
     scrolling.stayFor(id);
-    const node = target.node?.name;
+    const node = target.node?.name === role.owner ? undefined : target.node?.name;
     if (target.disk) send({ type: 'dropOnDisk', id, disk: target.disk.name, from: role.locations ?? [], node });
     else if (node !== undefined) send({ type: 'drop', id, node });
   };

@@ -4,7 +4,13 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Typing } from './state';
 
-export function CellInput({ typing, onCommit }: { readonly typing: Typing; readonly onCommit: () => void }): VNode {
+interface CellInputProps {
+  readonly typing: Typing;
+  readonly onType: () => void;
+  readonly onCommit: () => void;
+}
+
+export function CellInput({ typing, onType, onCommit }: CellInputProps): VNode {
   const { column, isReplacing } = typing;
   const input = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState(isReplacing ? typing.text : '');
@@ -21,6 +27,7 @@ export function CellInput({ typing, onCommit }: { readonly typing: Typing; reado
   const choose = (index: number): void => {
     typing.text = start + (choices[index] ?? '');
     setMarked(index);
+    onType();
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (choices.length === 0 || (event.key !== 'ArrowDown' && event.key !== 'ArrowUp')) return;
@@ -46,6 +53,7 @@ export function CellInput({ typing, onCommit }: { readonly typing: Typing; reado
           typing.text = value;
           setTyped(value);
           setMarked(-1);
+          onType();
         }}
       />
       {choices.length > 0 && (

@@ -142,7 +142,7 @@ export function MachineGrid({ state, act }: TableProps): VNode {
       return {
         class: classOf(at.column, 'typing'),
         'aria-selected': true,
-        children: <CellInput typing={typing} onCommit={commit} />,
+        children: <CellInput typing={typing} onType={() => state.reportTyped()} onCommit={commit} />,
       };
     }
     const isHint =

@@ -131,6 +131,7 @@ export function MachineTablePage({ host }: { readonly host: PageHost<ToMachineTa
   }).current;
   const act = (change: () => void): void => {
     change();
+    state.reportTyped();
     redraw(undefined);
     clearTimeout(shared.timer);
     shared.timer = setTimeout(() => {
@@ -145,6 +146,7 @@ export function MachineTablePage({ host }: { readonly host: PageHost<ToMachineTa
       if (message.type === 'done' && document.hasFocus()) return act(() => state.receive(message));
       if (message.type === 'select') shared.elements = message.elements;
       state.receive(message);
+      state.reportTyped();
       redraw(undefined);
     });
     // The command of VS Code would save before the edits that are still waiting.

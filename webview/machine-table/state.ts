@@ -54,6 +54,8 @@ export class TableState {
   /** The edits that the extension has not answered yet. */
   readonly #queue: QueuedEdit[] = [];
   #awaitsOutages = false;
+  /** The typed texts that the extension knows, as JSON. */
+  #reported = '[]';
 
   constructor(readonly send: (message: FromMachineTable) => void) {}
 
@@ -165,6 +167,18 @@ export class TableState {
       });
   }
 
+  /** Sends what has been typed but not entered, if that has changed. */
+  reportTyped(): void {
+    const { typing } = this;
+    const texts = typing ? { [typing.column.key]: completed(typing) } : {};
+    const targets = [...(typing?.names.keys() ?? [])].filter((id) => id !== newRow);
+    const draft = { ...this.#draft, ...(typing?.id === newRow && texts) };
+    const rows = [...targets.map((id) => ({ id, texts })), ...(draft['name'] ? [{ id: newRow, texts: draft }] : [])];
+    if (JSON.stringify(rows) === this.#reported) return;
+    this.#reported = JSON.stringify(rows);
+    this.send({ type: 'typed', rows });
+  }
+
   /** Adds the virtual machine in the last row, if it has a name and no unreadable cell. */
   addDraft(): void {
     const texts = this.#draft;
@@ -189,6 +203,8 @@ export class TableState {
 
   #submit(edit: QueuedEdit): void {
     this.#queue.push(edit);
+    // With each edit, the extension forgets the typed texts.
+    this.#reported = '[]';
     if (edit.type !== 'change') return this.send(edit);
     this.send({ type: 'change', rows: [...edit.texts].map(([id, texts]) => ({ id, texts })) });
   }

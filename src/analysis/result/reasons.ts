@@ -10,8 +10,8 @@ import type { Service } from '../failures/services';
 
 /** Why something stays down, or how its longest outage ended. */
 export type OutageReason =
-  /** `loss` is undefined for a workload. */
-  | { readonly kind: 'down'; readonly loss: Loss | undefined; readonly wait: Wait }
+  /** `loss` is undefined for a workload, and for what a saved run has but the design no longer does. */
+  | { readonly kind: 'down'; readonly loss: Loss | undefined; readonly wait: Wait; readonly isWorkload: boolean }
   /** An action has stopped it, or made it fail. */
   | { readonly kind: 'stopped'; readonly action: TraceEvent; readonly isOrdered: boolean }
   /** It is a workload that has failed in a running virtual machine. `isNoticed`: the cluster has raised an alert. */
@@ -135,7 +135,7 @@ export function outageReason(
   // An action that only tries to start or move a role is not why a resource fails.
   if (action && (wait.why === 'stopped' || isDisrupting(action)))
     return { kind: 'stopped', action, isOrdered: !isDisrupting(action) };
-  return { kind: 'down', loss: service && lossIn(run, service), wait };
+  return { kind: 'down', loss: service && lossIn(run, service), wait, isWorkload: outage.subject.kind === 'workload' };
 }
 
 /** The cluster does not start again what one of these actions has stopped. */

@@ -11,6 +11,8 @@ import type { ViewInput } from './input';
 import { roleElementsOf } from './roles';
 
 const minPrefixLength = 3;
+/** The note names this many of the names that keep their whole text. */
+const maxExceptions = 6;
 /** A longer prefix is better than a shorter one, unless it loses more than this share of the names. */
 const toleratedLoss = 0.05;
 
@@ -23,7 +25,8 @@ function countNamesWith(prefix: string, names: readonly string[]): number {
 }
 
 export function withoutPrefix(name: string, prefix = ''): string {
-  return name.startsWith(prefix) && name !== prefix ? name.slice(prefix.length) : name;
+  const rest = name.slice(prefix.length);
+  return name.startsWith(prefix) && /\p{L}/u.test(rest) ? rest : name;
 }
 
 function countDistinct(names: readonly string[]): number {
@@ -77,6 +80,6 @@ export function prefixNote(kinds: readonly ('node' | 'role')[], input: ViewInput
   const isWhole = ({ name }: { readonly name: string }): boolean => withoutPrefix(name, prefix) === name;
   const shortened = kinds.filter((kind) => !elements[kind].every(isWhole));
   const others = shortened.flatMap((kind) => [...elements[kind]].filter(isWhole));
-  const exceptions = others.length > 0 ? `, except for ${someNames(others, 'name', input)}` : '';
+  const exceptions = others.length > 0 ? `, except for ${someNames(others, 'name', input, maxExceptions)}` : '';
   return legend([{ text: `All ${shortened.join(' and ')} names begin with “${prefix}”${exceptions}.` }], width);
 }

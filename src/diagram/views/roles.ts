@@ -191,7 +191,13 @@ export function changedFirst<T>(items: readonly T[], changes: (item: T) => boole
   return changed.length === 0 ? items : changed.concat(items.filter((item) => !changes(item)));
 }
 
-const withoutMemory: ReadonlySet<ShownState> = new Set<ShownState>(['offline', 'failed', 'down', 'stays_down']);
+const withoutMemory: ReadonlySet<ShownState> = new Set<ShownState>([
+  'offline',
+  'failed',
+  'down',
+  'stays_down',
+  'not_recorded',
+]);
 
 /** Returns the memory in MB that the role uses on its node. */
 export function memoryOf({ info, reason }: Role): number {
@@ -291,7 +297,8 @@ export function roleCard({ id, members, toggle }: MergedEntry<Role>, cluster: Cl
 export function movableRoleCard(entry: MergedEntry<Role>, { cluster, source, nodeState }: ViewInput): Card {
   const card = roleCard(entry, cluster);
   const [{ info, node: owner }] = entry.members;
-  if (entry.toggle || !info.group || info.group.guestCluster !== undefined) return card;
+  if (entry.toggle || info.group?.guestCluster !== undefined) return card;
+  if (!info.group) return { ...card, owner };
   const others = possibleOwners(cluster, info.group).filter(({ name }) => name !== owner);
   const targets = source.run ? others.filter((node) => nodeState(node) === 'up') : others;
   return { ...card, owner, moveTargets: targets.map(({ name }) => ids.node(name)) };

@@ -11,7 +11,7 @@ import type { Attribute, Value, Word } from '../tree';
 import { isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
 import { parseForeignList, startsNext, type Takes } from './foreign-list';
 import { parseNumberWithNoun } from './noun';
-import { parsePhrase, parseTextWithCommas, reportPathWithWords, reportSpacedItems } from './phrase';
+import { parseAmbiguousText, parsePhrase, reportPathWithWords, reportSpacedItems } from './phrase';
 import { parseParts } from './quantity';
 import { beginsRespelledItem, respelledAttribute } from './spelling';
 import { isOperator, parseValue, startsItem } from './values';
@@ -70,7 +70,7 @@ function parseAfterName(
   const type = schema?.type;
   const phrase = isEmpty
     ? undefined
-    : (parseTextWithCommas(cursor, parent, type) ?? parsePathWithWords(cursor, parent));
+    : (parseAmbiguousText(cursor, parent, name.text, type) ?? parsePathWithWords(cursor, parent));
   const hasValue = !phrase && !isEmpty && !(type === 'dependency' && skipListWithOr(cursor));
   const withNoun = hasValue ? parseNumberWithNoun(cursor, parent, name) : undefined;
   const written = hasValue && !withNoun ? parseWritten(cursor, parent, name.text, type) : undefined;

@@ -98,44 +98,49 @@ export function reportPathWithWords(cursor: Cursor, parent: string | undefined, 
   return end - at;
 }
 
-/** Checks whether the token at a distance is a part of the text with commas before it. */
-function continuesAfterComma(cursor: Cursor, parent: string | undefined, at: number): boolean {
+/** Checks whether the token at a distance is a part of the text before it. In free text, any word can be. */
+function continuesText(cursor: Cursor, parent: string | undefined, at: number, isFreeText: boolean): boolean {
   const token = cursor.peek(at);
   const next = cursor.peek(at + 1);
   if (token.kind === ',') return onSameLine(token);
   if (!isPlainWord(cursor, token) || token.start > cursor.peek(at - 1).end + 1) return false;
-  if (cursor.peek(at - 1).kind !== ',') return !beginsItem(cursor, parent, at);
+  if (!isFreeText && cursor.peek(at - 1).kind !== ',') return !beginsItem(cursor, parent, at);
   return !onSameLine(next) || !(isSign(next) || next.kind === '{' || isQuoted(cursor, next));
 }
 
 /**
- * Reads `lab system, state off` as one text, so that no fix removes its comma or makes a setting of its words. Undefined
- * for any other value, and for a list of single words.
+ * Reads `lab system, state off` as one text, so that no fix removes its comma or makes a setting of its words. The same
+ * goes for a description that contains a setting. Undefined for any other value, and for a list of single words.
  */
-export function parseTextWithCommas(
+export function parseAmbiguousText(
   cursor: Cursor,
   parent: string | undefined,
+  name: string,
   type: string | undefined,
 ): Phrase | undefined {
   if ((type !== 'string' && type !== 'strings' && type !== 'path') || !isPlainWord(cursor, cursor.peek()))
     return undefined;
+  const isDescription = name === 'description';
   let count = 1;
-  while (continuesAfterComma(cursor, parent, count)) count += 1;
+  while (continuesText(cursor, parent, count, isDescription)) count += 1;
   while (cursor.peek(count - 1).kind === ',') count -= 1;
   const tokens = Array.from({ length: count }, (_, at) => cursor.peek(at));
-  const commaCount = tokens.filter(({ kind }) => kind === ',').length;
   const span = { start: cursor.peek().start, end: cursor.peek(count - 1).end };
   const text = cursor.text.slice(span.start, span.end);
-  if (commaCount === 0 || !/[^,] [^,]/.test(text)) return undefined;
+  const mayBeginSetting = (at: number): boolean => isDescription || tokens[at - 1]?.kind === ',';
+  const setting = tokens
+    .slice(0, -1)
+    .find((token, at) => at > 0 && mayBeginSetting(at) && belongsIn(parent, token.text));
+  const hasCommaAndWords = tokens.some(({ kind }) => kind === ',') && /[^,] [^,]/.test(text);
+  if (!setting && !hasCommaAndWords) return undefined;
   cursor.skip(count);
   cursor.replaceReports(span);
   // A list of texts is reported when it is converted, with both meanings.
   if (type === 'strings') return { kind: 'string', span, text };
-  const setting = tokens.find((token, at) => tokens[at - 1]?.kind === ',' && belongsIn(parent, token.text));
   const advice = setting ? ` If ${setting.text} begins a setting, write '=' after it.` : '';
   const isGuess = type === 'path' || setting !== undefined;
   const fix = { title: 'Add quotation marks', span, newText: writeString(text), isGuess };
-  cursor.report(`'${text}' needs quotation marks, because it contains a comma.${advice}`, span, fix);
+  cursor.report(`'${text}' needs quotation marks, because it contains spaces.${advice}`, span, fix);
   return { kind: 'string', span, text };
 }
 

@@ -3,7 +3,7 @@
 import { describeCauses } from '../../analysis/failures/causes';
 import { describeReason, reasonKey, settingsBehind, type Loss } from '../../analysis/failures/losses';
 import { describeMemoryShortage } from '../../analysis/failures/memory-shortage';
-import { downReasonTexts } from '../../analysis/failures/reasons';
+import { downReasonOf, downReasonTexts } from '../../analysis/failures/reasons';
 import { settingOf, withoutLines } from '../../analysis/failures/settings';
 import { describeState } from '../../analysis/failures/wording';
 import type { OutageReason } from '../../analysis/result/reasons';
@@ -31,8 +31,9 @@ function whyNoGuestQuorum({ events }: Run, { members = [], names, event }: Wait)
 
 function whyDown(run: Run, reasons: readonly [Reason<'down'>, ...Reason<'down'>[]]): string {
   const losses = reasons.flatMap(({ loss }) => loss ?? []);
-  const [{ wait }] = reasons;
-  if (losses.length === 0) return 'the workload does not start again';
+  const [{ wait, isWorkload }] = reasons;
+  if (losses.length === 0)
+    return isWorkload ? 'the workload does not start again' : downReasonTexts[downReasonOf(wait.why)];
   const lacksWitness = wait.causes?.some(({ code }) => code === 'no_witness');
   if (wait.why === 'guest_quorum' && losses.length === 1 && !lacksWitness) return whyNoGuestQuorum(run, wait);
   if (wait.why === 'cut_off')

@@ -35,7 +35,7 @@ import { memoize } from '../../util/memoize';
 import { isOffByDesign, servingIn, subjectOfMember } from '../applications';
 import { countWhile } from '../columns';
 import { countUpTo, historyOf } from '../history';
-import { observedState } from '../observed';
+import { isMachineRecorded, observedState } from '../observed';
 import { resourcesLostBy } from '../partial-roles';
 import { isRecorded, notRecorded } from '../state';
 import { nodeOfOwner } from '../subjects';
@@ -168,7 +168,9 @@ export class ServiceStatuses {
     const { cluster, state, deviations, at } = this.#moment;
     if (!stateFor(service.name, state, deviations)) return isOffByDesign(cluster, service) ? offline : online;
     const outage = this.#outageOf(service);
-    if (!isRecorded(state, service)) return outage ? this.#unavailable('down', outage) : unknown;
+    const isKnown =
+      service.kind === 'virtual_machine' ? isMachineRecorded(cluster, state, service) : isRecorded(state, service);
+    if (!isKnown) return outage ? this.#unavailable('down', outage) : unknown;
     const observed = outage ? this.#observedInOutage(service, outage) : this.#observedWithoutOutage(service);
     if (at && outage && observed === 'online') return this.#unavailable(unnoticedReason(at.run, outage), outage);
     if (!outage && serviceLevels[observed] === 'available')

@@ -45,7 +45,8 @@ describe('text with two meanings', () => {
     [vm('virtual_switches = Prod LAN, DMZ'), 'one item or 2', '["Prod LAN", "DMZ"]', '["Prod LAN, DMZ"]'],
     [vm('virtual_switches = [Prod LAN, "DMZ"]'), 'one item or several', '["Prod LAN", "DMZ"]', '"Prod LAN"'],
     [vm('description = lab system, state off'), 'begins a setting', '"lab system, state off"', '"lab'],
-    [vm('iso = E:\\Windows 2019, German.iso'), 'contains a comma', '"E:\\Windows 2019, German.iso"', '"E:'],
+    [vm('iso = E:\\Windows 2019, German.iso'), 'contains spaces', '"E:\\Windows 2019, German.iso"', '"E:'],
+    [vm('description = never leave in state off'), 'begins a setting', '"never leave in state off"', '"never'],
     ['site DR Site South', 'another block', 'site DR\nsite South', 'site "DR Site South"'],
   ])('%j is told %j, and offered %j and %j', (typed, cause, ...meanings) => {
     const text = `cluster C\n${around}${typed}`;

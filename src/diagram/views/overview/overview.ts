@@ -339,7 +339,7 @@ function summarize(
   const running = roles.filter(({ service }) => service === 'available').length;
   const all = formatCount(roles.length, roles.length > 20 ? roleNoun(roles) : 'role');
   const unknown = roles.filter(({ service }) => service === 'not_tested');
-  if (unknown.length > 0) {
+  if (unknown.length > 0 && !roles.some(({ service }) => service === 'unavailable')) {
     const why = unknown.every(({ state }) => state === 'not_recorded') ? 'not recorded' : 'not tested';
     return `${formatNumber(unknown.length)} of ${all} on ${nodes} ${unknown.length === 1 ? 'is' : 'are'} ${why}`;
   }

@@ -33,6 +33,7 @@ import { label } from '../../paint/marks';
 import { worstState } from '../../paint/states';
 import { wrapText } from '../../paint/text';
 import type { ColorRole } from '../../paint/theme';
+import { withoutPrefix } from '../abbreviation';
 import {
   countDisks,
   ownedDisksOf,
@@ -69,7 +70,11 @@ function diskCard({ id, members, toggle }: MergedEntry<OwnedDisk>, input: ViewIn
   const detailColor = from === undefined ? undefined : 'accent-text';
   const owners = new Set(members.map((one) => one.owner));
   const owned =
-    owners.size > 1 ? formatCount(owners.size, 'owner') : owner === undefined ? 'no owner' : `owner ${owner}`;
+    owners.size > 1
+      ? formatCount(owners.size, 'owner')
+      : owner === undefined
+        ? 'no owner'
+        : `owner ${withoutPrefix(owner, input.omittedPrefix)}`;
   if (toggle) {
     const detail = joinDetails(namesBehindCount(members, input), owned);
     return { id, members, toggle, kind, name: countDisks(members), state, detail, detailColor, ...stateDetail(state) };

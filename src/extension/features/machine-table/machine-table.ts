@@ -9,6 +9,7 @@ import {
   machineFindingsRequest,
   machineOutagesRequest,
   machineTableRequest,
+  type RowTexts,
   type TableEdit,
   type TableRefusal,
   type TableView,
@@ -53,6 +54,8 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
   #queue: Promise<unknown> = Promise.resolve();
   /** Counts how often the page was loaded. It only expects answers to the edits that it has sent since. */
   #loads = 0;
+  /** What is still being typed in the page. */
+  #typed: readonly RowTexts[] = [];
   #verdictCommand: string = commands.verifyTolerance;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -100,6 +103,8 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
         tab.onDidChangeViewState(() => tab.active && this.#updateOutages()),
         selection.onDidChange(({ origin }) => origin !== 'table' && this.#postSelection()),
         effectsBar.onDidChange(() => this.post(effectsBar.messageFor(uri))),
+        tab.onDidChangeViewState(() => tab.visible || this.#enterTyped()),
+        { dispose: () => this.#enterTyped() },
         { dispose: () => clearTimeout(this.#timer) },
       ),
     );
@@ -111,6 +116,7 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
       undo: edit,
       redo: edit,
       save: edit,
+      typed: { task: 'note the typed text', run: ({ rows }) => void (this.#typed = rows) },
       effectsBar: { task: 'carry out the action', run: ({ button }) => effectsBar.press(uri, button) },
       sheet: {
         task: 'paste the sheet',
@@ -215,7 +221,12 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
     return (await this.services.history.apply(planned.files, summary)) ? undefined : { refused: outdatedText };
   }
 
+  #enterTyped(): void {
+    if (this.#typed.length > 0) this.#enqueue({ type: 'change', rows: this.#typed });
+  }
+
   #enqueue(edit: TableEdit): void {
+    this.#typed = [];
     const load = this.#loads;
     this.#queue = this.#queue.then(() => this.#answer(edit, load));
   }

@@ -32,6 +32,7 @@ export function parseFromMachineTable(value: Readonly<Record<string, unknown>>):
   const { type, rows, element, elements, message, title, text, view, note } = value;
   switch (type) {
     case 'change':
+    case 'typed':
       return Array.isArray(rows) && rows.every(isRowTexts) ? { type, rows } : undefined;
     case 'sheet':
       return Array.isArray(rows) && rows.every(isSheetRow) && typeof note === 'string'
