@@ -10,6 +10,7 @@ import { replayedCluster, replayedRun } from '../../src/interchange/hatrace/repl
 import { savedTrace, writeTrace } from '../../src/interchange/hatrace/write';
 import type { Cluster } from '../../src/model/cluster';
 import { kindsWithState } from '../../src/model/kinds';
+import { providersBehind } from '../../src/model/needs/storage';
 import { describeResult } from '../../src/presentation/result/headline';
 import { historyOf } from '../../src/run/history';
 import { isImpaired } from '../../src/run/status/states';
@@ -112,6 +113,12 @@ describe('a saved run', () => {
     expect(shownAt(shown, end)[key]).toBe('not recorded');
     expect(describeResult(...shown).headline).toBe(describeResult(...saved).headline);
     expect(runResult(...shown).affected.map(({ subject }) => subject.name)).toEqual(['Web']);
+  });
+
+  it('keeps a virtual machine on its volume', () => {
+    const [cluster] = reopened(saved, design.replace('Volume1\\Jira', 'Volume2\\Jira'));
+    const role = cluster.groups.get('jira');
+    expect(role && [...providersBehind(cluster, role)].map(({ name }) => name)).toEqual(['CSV1']);
   });
 
   it('keeps the owner of a volume if that node is renamed', () => {

@@ -96,6 +96,8 @@ export interface SavedGroup {
 }
 
 export interface SavedMachine {
+  /** The path of the volume of each virtual hard disk. */
+  readonly volumes?: readonly string[] | undefined;
   readonly state: VirtualMachine['values']['state'];
   readonly host?: string | undefined;
   readonly memory?: number | undefined;

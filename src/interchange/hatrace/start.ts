@@ -27,6 +27,7 @@ import { subjectKey, subjectOf, type StateValue, type Subject, type SubjectKind 
 import { groupBy } from '../../util/arrays';
 import { lazy, memoize } from '../../util/memoize';
 import type { SavedDeclarations, SavedProperties, SavedStart, SavedTrace } from './format';
+import { volumesOfFiles, withSavedVolumes } from './volumes';
 
 function savedProperties(initial: ClusterState, subject: Subject): SavedProperties {
   const values = propertiesOf(initial, subject);
@@ -42,13 +43,18 @@ function savedDeclarations(cluster: Cluster, key: string): SavedDeclarations | u
   const node = cluster.nodes.get(key)?.values;
   const disk = cluster.disks.get(key)?.values;
   const group = cluster.groups.get(key);
-  const machine = cluster.virtualMachines.get(key)?.values;
+  const machine = cluster.virtualMachines.get(key);
   if (!node && !disk && !group && !machine) return undefined;
   return {
     node: node && { state: node.state, memory: node.memory },
     disk: disk && { storage: disk.storage?.name },
     group: group && { state: shouldRun(group) ? 'online' : 'offline', owner: group.values.owner?.name },
-    virtual_machine: machine && { state: machine.state, host: machine.host?.name, memory: machine.memory },
+    virtual_machine: machine && {
+      state: machine.values.state,
+      host: machine.values.host?.name,
+      memory: machine.values.memory,
+      volumes: volumesOfFiles(cluster, machine),
+    },
   };
 }
 
@@ -111,7 +117,7 @@ function restoredReference(
   return { name: saved, key, place: { declaration, span: block.header } };
 }
 
-/** Returns a design with the name, owners, storages, memory and declared states that it had when a run was saved. */
+/** Returns a design with the name, owners, storages, volumes, memory and declared states that it had when a run was saved. */
 export function clusterAsSaved(trace: SavedTrace, current: Cluster): Cluster {
   const { nodes, storages } = current;
   let cluster: Cluster = { ...current, name: trace.design.cluster };
@@ -131,6 +137,7 @@ export function clusterAsSaved(trace: SavedTrace, current: Cluster): Cluster {
     const state = shouldRun(group) === (saved.state === 'online') ? values.state : saved.state;
     return { ...values, state, owner: restoredReference(group, nodes, saved.owner, values.owner) };
   });
+  cluster = withSavedVolumes(cluster, ({ key }) => declarationOf(trace, 'virtual_machine', key)?.volumes);
   return withMachineValues(cluster, (machine) => {
     const { key, values } = machine;
     const saved = declarationOf(trace, 'virtual_machine', key);
