@@ -70,7 +70,7 @@ describe('the work', () => {
         "capacity in two sites | 14 starts | 114 runs | 12897 events",
         "report in two sites | 27 starts | 203 runs | 25645 events",
         "diagram | 1 starts | 1 runs | 0 events",
-        "If it fails | 8 starts | 56 runs | 5053 events",
+        "If it fails | 8 starts | 60 runs | 5151 events",
         "page Failures | 8 starts | 62 runs | 6633 events",
       ]
     `);
