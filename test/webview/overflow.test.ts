@@ -158,7 +158,8 @@ async function update(client: TestClient, { nameOf }: Sample): Promise<object> {
 }
 
 function machineTable(_: TestClient, { text }: Sample): Promise<object> {
-  return Promise.resolve({ type: 'table', table: presentMachineTable(designOf(text)), canUndo: false });
+  const table = presentMachineTable(designOf(text));
+  return Promise.resolve({ type: 'table', table, ids: table.elements, canUndo: false });
 }
 
 async function form(client: TestClient, { node }: Sample): Promise<object> {
