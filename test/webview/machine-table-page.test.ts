@@ -72,7 +72,9 @@ describe.skipIf(!hasBrowser)('the page with the table of virtual machines', () =
     await press('Right Control+Space');
     await page.getByText('V98').waitFor();
     await page.keyboard.type('128\n');
-    expect(JSON.stringify(await page.evaluate(() => window.sent)).match(/"memory":"128"/g)).toHaveLength(99);
+    const sent: readonly unknown[] = await page.evaluate(() => window.sent);
+    const changes = (sent as readonly FromMachineTable[]).filter(({ type }) => type === 'change');
+    expect(JSON.stringify(changes).match(/"memory":"128"/g)).toHaveLength(99);
   });
 
   it.each(allThemes)('keeps an unreadable text, and is accessible in the theme %s', async (theme) => {

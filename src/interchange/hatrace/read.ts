@@ -307,8 +307,8 @@ const declarations = object<SavedDeclarations>({
     object<SavedMachine>({
       state: word({ running: true, off: true, saved: true }),
       host: optional(text),
-      volumes: optional(list(text)),
       memory: optional(amount),
+      volumes: optional(list(text)),
     }),
   ),
 });
