@@ -123,7 +123,7 @@ describe('a saved run', () => {
 
   it('keeps the owner of a volume if that node is renamed', () => {
     const ownersAt = ([cluster, run]: Shown) =>
-      cluster.disks.all.map(stateViewOf(cluster, historyOf(run).at(0)).ownerOfDisk);
+      cluster.disks.all.map((disk) => stateViewOf(cluster, historyOf(run).at(0)).ownerOfDisk(disk));
     expect(ownersAt(reopened(saved, design.replaceAll(/N([123])/g, 'M$1')))).toEqual(ownersAt(saved));
   });
 
