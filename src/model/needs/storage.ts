@@ -211,10 +211,12 @@ export function onlyPlaceOf(cluster: Cluster, resource: Resource): Disk | Storag
 function unnamedProvidersOf(cluster: Cluster, resource: Resource): readonly StorageProvider[] {
   const place = onlyPlaceOf(cluster, resource);
   if (place) return [place];
-  if (isVirtualMachine(resource) || isConfiguration(resource) || !canHoldData(resource)) return none;
+  if (isVirtualMachine(resource) || isConfiguration(resource)) return none;
   const group = findGroup(cluster, resource.group);
   const guest = guestOf(cluster, group);
-  if (guest) return wholeStoragesOf(cluster, guest);
+  // Each role of a guest cluster needs its storage, also one of which only the name and address are described.
+  if (guest)
+    return canHoldData(resource) || !group?.resources.some(canHoldData) ? wholeStoragesOf(cluster, guest) : none;
   return group && resource.kind === 'file_server' && lacksShares(cluster, group) ? possibleShareVolumes(cluster) : none;
 }
 
