@@ -2,7 +2,6 @@
 import type { Cluster } from '../model/cluster';
 import type { ClusterNode, Group, VirtualMachine } from '../model/elements';
 import type { MissingCopies } from '../model/needs/data';
-import { quorumSetup } from '../model/quorum';
 import { allOutagesOf, type RunOutages } from '../run/applications';
 import { endsBeforeAnAction, type RunInput, type TimedAction } from '../run/input';
 import { isRecurring, type RunRecord } from '../run/outages';
@@ -19,12 +18,12 @@ import { whyNotDrained } from './cluster/drain';
 import { possibleInterventions, type Intervention } from './cluster/interventions';
 import { nextMoveForMemory, type MoveForMemory } from './cluster/memory-moves';
 import { balancePeriodically } from './cluster/load-balancing';
+import { mayAddWitness, maySetNodeWeight } from './cluster/quorum-settings';
 import { reactToTask } from './consequences';
-import { mayMove } from './groups/moves';
+import { targetOfMove } from './groups/moves';
 import { isPending } from './questions/groups';
-import { membersUp } from './questions/nodes';
+import { suitsProcessors } from './questions/obstacles';
 import { copiesMissingOnDrives, countMissingDrives, whyPoolRefusesDrain } from './questions/pools';
-import { canAccessWitness } from './questions/quorum';
 import { timings } from './rules';
 import { takeVoteByChance } from './start/other-vote';
 import { startInSlices, startRun, type StartedRun } from './start/run';
@@ -253,19 +252,37 @@ export class StepwiseRun {
     return host.guests.all().find(({ guest }) => guest.key === guestCluster)?.engine ?? host;
   }
 
-  /** Checks whether a role could move now: to a node, or else to the best possible one. The nodes of a guest cluster are its members. */
-  mayMove(role: Group, node: string | undefined, mode: 'live' | 'quick' = 'quick'): boolean {
+  /** Returns where a role could move now: to a node, or else to the best possible one. The nodes of a guest cluster are its members. */
+  targetOfMove(role: Group, node: string | undefined, mode: 'live' | 'quick' = 'quick'): ClusterNode | undefined {
     const engine = this.#engineOf(role);
     const group = engine.groups.get(role.key);
     const target = engine.nodes.get(node?.toLowerCase() ?? '');
-    if (!group || (node !== undefined && !target)) return false;
-    return mayMove(engine, group, { target, mode, failoverMode: 'planned' });
+    if (!group || (node !== undefined && !target)) return undefined;
+    return targetOfMove(engine, group, { target, mode, failoverMode: 'planned' })?.node;
   }
 
-  /** Checks whether the members could use the witness of the design now, if it is removed. */
+  mayMove(role: Group, node: string | undefined, mode: 'live' | 'quick' = 'quick'): boolean {
+    return this.targetOfMove(role, node, mode) !== undefined;
+  }
+
+  /** Checks whether a node could restore the virtual machines of a role if its owner saved them. */
+  canRestoreOn(role: Group, { key }: ClusterNode): boolean {
+    const { groups, nodes } = this.#started.engine;
+    const group = groups.get(role.key);
+    const node = nodes.get(key);
+    return !group?.owner || !node || suitsProcessors(group, group.owner, node);
+  }
+
+  /** Checks whether the witness is removed, and the cluster would accept it again. */
   mayAddWitness(): boolean {
+    return mayAddWitness(this.#started.engine);
+  }
+
+  /** Checks whether the cluster would give a vote to a node now, or take it. */
+  mayChangeVote({ key }: ClusterNode, hasVote: boolean): boolean {
     const { engine } = this.#started;
-    return engine.running && canAccessWitness(engine, membersUp(engine), true, quorumSetup(engine.cluster));
+    const node = engine.nodes.get(key);
+    return node !== undefined && maySetNodeWeight(engine, node, hasVote);
   }
 
   isClusterOfGroupRunning(role: Group): boolean {

@@ -20,7 +20,7 @@ const guests = `${pair}group G1 { owner = A  virtual_machine G1 { memory = 1GB  
 group G2 { owner = B  virtual_machine G2 { memory = 1GB } }
 guest_cluster G { members = [G1, G2]  quorum { witness = "account" }  group Print { owner = G1  generic_service Spooler } }`;
 const witness = String.raw`witness \\Box\Votes`;
-const eastPaused = "'accept', 'begin', guest Desk off, offline Desk, no witness, pause E1, pause E2, pause W2";
+const eastPaused = "'accept', 'begin', no witness, guest Desk off, offline Desk, pause E1, pause E2, pause W2";
 const eastDrained = 'drain E1, drain E2, drain W2';
 const eastDown = 'shut down E1, shut down E2, shut down W2';
 const eastOff = `${eastPaused}, ${eastDrained}, ${eastDown}, 'off'`;
@@ -33,6 +33,10 @@ const again = "'stop', AGAIN, 'accept', 'resume'";
 
 function onEachNode(change: string): string {
   return ['L1', 'L2', 'R1', 'R2'].map((node) => `${change} ${node}`).join(', ');
+}
+
+function restarted(to: string): string {
+  return `guest Shop off, offline Shop, quick move Shop to ${to}, online Shop`;
 }
 
 function failedOver(to: string): string {
@@ -55,7 +59,7 @@ const cases: readonly (readonly [name: string, design: string, of: string, lab: 
   ['does not begin while another node is down', racks, 'rack Left', { storage: 'pool', states: { R2: 'Down' } }, "'begin'", 'The work cannot begin. R2 is Down.'],
   ['goes on after an error', rooms, 'site East', { fails: 'Invoke-CimMethod', goesOnWith: 'begin' }, `${eastPaused}, ${eastDrained}, AGAIN, 'accept', 'begin', 'accept', offline Desk, ${eastDrained}, ${eastDown}, 'off', ${eastBack}`],
   ['repeats nothing when the nodes are off', rooms, 'site East', { stopsAt: 'Turn off', goesOnWith: 'begin' }, `${eastPaused}, ${eastDrained}, ${eastDown}, 'stop', AGAIN, 'accept', 'begin', 'accept', offline Desk, 'off', 'off', 'off', 'off', ${eastBack}`],
-  ['asks if a guest does not shut down', rooms, 'site East', { locked: ['Desk'], answers: ['accept', 'begin', 'check', 'stop'] }, "'accept', 'begin', 'check', 'stop'", notTold],
+  ['asks if a guest does not shut down', rooms, 'site East', { locked: ['Desk'], answers: ['accept', 'begin', 'check', 'stop'] }, "'accept', 'begin', no witness, 'check', 'stop'", notTold],
   ['asks before it removes another witness', pair, 'site East', { witnessName: 'Other', answers: ['begin', 'stop'] }, "'begin', 'stop'", notTold],
   ['asks for the password of a witness', pair.replace('Votes"', '$&  local_account = true'), 'site East', {}, `'begin', 'done', no witness, pause A, drain A, shut down A, 'off', 'on', resume A Immediate, password typed, ${witness}`],
   ['asks for the key of a cloud witness', cloud, 'site East', { planOf: pair }, "'begin', 'done', no witness, pause A, drain A, shut down A, 'off', 'on', resume A Immediate, key typed, witness account"],
@@ -68,7 +72,8 @@ const cases: readonly (readonly [name: string, design: string, of: string, lab: 
   ['uses storage maintenance mode in 2019', racks.replace('2025', '2019').replace('four_copies', 'three_way_mirror').replaceAll(/rack = \w+/g, ''), 'node L2', { storage: 'pool' }, "'begin', pause L2, drain L2, drives of L2 off, shut down L2, 'on', drives of L2 on, resume L2 Immediate, up to date"],
   ['fails over in SQL Server', databases, 'site Main', closed, `'begin', vote of F 1, pause M1, pause M2, ${failedOver('F')}, drain M1, drain M2, shut down M1, shut down M2, 'off', 'stop', AGAIN, 'resume', 'on', resume M1 Immediate, resume M2 Immediate, vote of F 0, ${failedOver('M1')}, 'synchronized'`],
   ['switches replicas over', replicas, 'site East', { storage: 'replica', ...closed }, `'begin', pause E, ${switchedOver('W')}, drain E, shut down E, 'off', 'stop', AGAIN, 'resume', 'on', up to date, resume E Immediate, ${switchedOver('E')}`],
-  ['shuts down a virtual machine outside the cluster', `${pair}virtual_machine Own { host = A  memory = 1GB }`, 'node A', {}, "'accept', 'begin', guest Own off, pause A, drain A, shut down A, 'on', resume A Immediate, guest Own on"],
+  ['shuts down a virtual machine outside the cluster', `${pair}virtual_machine Own { host = A  memory = 1GB }`, 'node A', {}, "'accept', 'begin', guest Own off, pause A, drain A, shut down A, 'on', guest Own on, resume A Immediate"],
+  ['restarts a virtual machine to move it to other processors', pair.replace('node A {', '$& processor_vendor = amd').replace('node B {', '$& processor_vendor = intel'), 'node A', {}, `'begin', pause A, ${restarted('B')}, drain A, shut down A, 'on', resume A Immediate, ${restarted('A')}`],
   ['moves the role of a guest cluster off a member that it stops', guests, 'node A', { guests: { roles: [{ name: 'Print', owner: 'G1' }] } }, "'accept', 'begin', 'done', Print to G2, guest G1 off, offline G1, pause A, drain A, shut down A, 'on', resume A Immediate, online G1, 'up'"],
   ['does what 2008 R2 can', pair.replace('2022', '2008R2'), 'site East', {}, `'begin', vote of A 0, no witness, pause A, move Shop to B, stop A, shut down A, 'off', 'on', resume A, move Shop to A, ${witness}, vote of A 1`],
   ['keeps names as text', pair.replaceAll(/(?<!\\)\b(A(?= \{ site| {2}priority)|East|Shop)\b/g, `"$1${odd}"`), 'cluster', {}, `'accept', 'begin', guest Shop${odd} off, offline Shop${odd}, stop cluster, shut down A${odd}, shut down B, 'off', 'on', 'on', online Shop${odd}`],

@@ -255,7 +255,9 @@ function Stop-ClusterGroup {
 }
 function Start-ClusterGroup {
     [CmdletBinding()] param([string] $Cluster, [string] $Name)
-    if (Test-Success $PSCmdlet "online $Name") { ($global:Lab.Groups | Where-Object Name -eq $Name).State = 'Online' }
+    if (-not (Test-Success $PSCmdlet "online $Name")) { return }
+    ($global:Lab.Groups | Where-Object Name -eq $Name).State = 'Online'
+    $global:Lab.Machines | Where-Object Role -eq $Name | ForEach-Object { $_.State = 'Running' }
 }
 function Move-ClusterVirtualMachineRole {
     [CmdletBinding()] param([string] $Cluster, [string] $Name, [string] $Node, [ValidateSet('Live', 'Quick')] [string] $MigrationType)

@@ -7,6 +7,7 @@ import type { ClusterState } from '../../run/state';
 import type { TraceEvent } from '../../run/trace';
 import { leavingNodes, type Measures } from './measures';
 import { hasLeft, machineNames, movesOf, performMoves, preemptedIn, tryMove } from './moves';
+import { tryAnyMove } from './offline-moves';
 import {
   actionsSince,
   eventsSince,
@@ -17,10 +18,10 @@ import {
   roundUp,
   type PlanRun,
 } from './plan-run';
-import { restoreQuorum, stateOfReplica, switchBack } from './quorum-and-replicas';
+import { restoreQuorum, switchBack } from './quorum-and-replicas';
 import type { DrainedHost, GroupMove, HostUpdate } from './step';
-import { startInOrder } from './stop-and-start';
-import { areOnline, groupsStoppedBy, startAndResume, switchOn, timeOff } from './switch-on';
+import { divideStarts, startInOrder } from './stop-and-start';
+import { areOnline, groupsStoppedBy, haveJoined, startAndResume, switchOn, timeOff } from './switch-on';
 
 /** Returns the time from the first stop of a virtual machine until it is online again, or until the last event. */
 function firstOutage(events: readonly TraceEvent[], machine: string): number {
@@ -78,8 +79,9 @@ function moveBack(cluster: Cluster, run: PlanRun, departure: DrainedHost): HostU
   for (const group of groupsToMoveBack(departure)) {
     const home = homes.get(group);
     const hasMovedLive = machineNames([group]).some((name) => movedLive.has(name));
-    if (home && hasLeft(run.state, group, [home]))
-      tryMove(run, group, hasMovedLive ? ['live'] : ['live', 'quick'], home);
+    if (!home || !hasLeft(run.state, group, [home])) continue;
+    if (hasMovedLive) tryMove(run, group, ['live'], home);
+    else tryAnyMove(cluster, run, group, home);
   }
   return performMoves(
     cluster,
@@ -148,11 +150,11 @@ function bringBack(
   const isPlain = measures.isPlainDrain && stopped.length === 0;
   run.wait(isPlain ? undefined : () => !run.areGroupsChanging());
   const movesBack = moveBack(cluster, run, departure);
-  switchBack(
-    run,
-    measures.switchovers.filter(({ name, from }) => stateOfReplica(run.state, name, from) === 'secondary'),
-  );
-  const offlineMoves = [...moveFailedBack(run, failed), ...startInOrder(run, stopped)];
+  switchBack(run, measures.switchovers);
+  const { withCluster } = divideStarts(cluster, stopped);
+  const offlineMoves = [...moveFailedBack(run, failed), ...startInOrder(cluster, run, measures, withCluster)];
+  // A node can need a domain controller that has only just started.
+  if (!isPlain) run.waitForRetries(() => haveJoined(cluster, run, measures));
   pauseAgain(run, measures);
   restoreQuorum(run, measures);
   const undone_ms = Math.max(resumed_ms, roundUp(run.now_ms));

@@ -16,6 +16,7 @@ import type { DownReason } from '../failures/reasons';
 import { findService, type Service } from '../failures/services';
 import { isForMemory, type Stop } from './measures';
 import { machineNames } from './moves';
+import { restartedRoles } from './offline-moves';
 import type { HostUpdate } from './step';
 
 /**
@@ -28,6 +29,7 @@ import type { HostUpdate } from './step';
  * - `replica`: its Cluster Shared Volume is unavailable until the replica has taken over.
  * - `reconnect`: it moves to another subnet, and clients need its `reconnect_time`.
  * - `device`: its role does not move live because of an assigned device.
+ * - `restarted`: a virtual machine is shut down to move, because the processors differ.
  * - `saved`: a virtual machine does not move live.
  * - `member`: a virtual machine of a guest cluster or NLB cluster is interrupted.
  * - `moved`: a role goes offline to move.
@@ -43,6 +45,7 @@ const interruptionReasons = [
   'replica',
   'reconnect',
   'device',
+  'restarted',
   'saved',
   'member',
   'moved',
@@ -224,6 +227,7 @@ function reasonInPlan(
   if (!group && isStuck) return 'stuck';
   const moves = group && startingMachines(group).some(hasDevices) ? 'device' : machine ? 'saved' : 'moved';
   const reasons = waits.map(({ why, from_ms: time_ms }) => {
+    if (why === 'stopped' && step && group && restartedRoles(step).has(group.name)) return 'restarted';
     const during = breakdowns.filter((one) => one.from_ms <= time_ms && time_ms <= one.to_ms);
     const isOfBreakdown = why === 'disk' || why === 'no_replica' || why === 'no_domain';
     const ofBreakdown = isOfBreakdown ? (during.find(({ kind }) => kind === 'quorum') ?? during[0])?.kind : undefined;
@@ -289,8 +293,10 @@ export function interruptionsIn(
       Math.min(timeOfReturn(cluster, run, service, outage) ?? end_ms, next?.from_ms ?? end_ms) - outage.from_ms;
     const during = [...(before?.during ?? [])];
     const earlier = during.at(-1)?.host === host ? during.pop() : undefined;
-    const spans = ({ started_ms, booted_ms }: HostUpdate): boolean =>
-      outage.from_ms < started_ms && (outage.to_ms ?? end_ms) >= booted_ms;
+    // Equipment serves again before any node has booted.
+    const spans = ({ started_ms, booted_ms, measures }: HostUpdate): boolean =>
+      outage.from_ms < started_ms &&
+      (outage.to_ms ?? end_ms) >= (measures.equipment.length > 0 ? started_ms : booted_ms);
     const loss = outage.to_ms === null ? withParts(cluster, run, lossIn(run, service)) : undefined;
     const obstacle = longestObstacle([outage]);
     const losesQuorum = why !== 'not_running' && outage.waits.some((wait) => wait.why === 'guest_quorum');

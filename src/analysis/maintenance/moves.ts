@@ -15,6 +15,10 @@ export function machineNames(groups: readonly Group[]): readonly string[] {
   return groups.flatMap(machinesOf).map(({ name }) => name);
 }
 
+export function runsMachines({ state }: PlanRun, group: Group): boolean {
+  return machineNames([group]).some((name) => isMachineOnline(state, name));
+}
+
 export function isOn(state: ClusterState, group: Group, hosts: readonly ClusterNode[]): boolean {
   const owner = ownerOf(state, group);
   return hosts.some(({ name }) => name === owner);

@@ -7,21 +7,27 @@ import type { StateValue } from '../../run/trace';
 import type { QuorumMeasures, Switchover } from './measures';
 import { perform, type PlanRun } from './plan-run';
 
-/** Votes are given before others are taken, so that a majority remains. */
-function changeVotes(run: PlanRun, given: readonly ClusterNode[], taken: readonly ClusterNode[]): void {
-  perform(
-    run,
-    given.map(({ name }) => `give vote to node ${writeName(name)}`),
-  );
-  perform(
-    run,
-    taken.map(({ name }) => `take vote from node ${writeName(name)}`),
-  );
+function voteAction({ name }: ClusterNode, hasVote: boolean): string {
+  return `${hasVote ? 'give vote to' : 'take vote from'} node ${writeName(name)}`;
 }
 
+/** Votes are given before others are taken, so that a majority remains. */
 export function keepQuorum(run: PlanRun, { removesWitness, givesVotes, takesVotes }: QuorumMeasures): void {
-  changeVotes(run, givesVotes, takesVotes);
+  perform(
+    run,
+    givesVotes.map((node) => voteAction(node, true)),
+  );
+  perform(
+    run,
+    takesVotes.map((node) => voteAction(node, false)),
+  );
   if (removesWitness) perform(run, ['remove witness']);
+}
+
+/** The vote of a node that has not come back can cost the majority. */
+function restoreVote(run: PlanRun, node: ClusterNode, hasVote: boolean): void {
+  run.wait(() => run.mayChangeVote(node, hasVote));
+  if (run.mayChangeVote(node, hasVote)) perform(run, [voteAction(node, hasVote)]);
 }
 
 export function restoreQuorum(run: PlanRun, { removesWitness, givesVotes, takesVotes }: QuorumMeasures): void {
@@ -30,10 +36,11 @@ export function restoreQuorum(run: PlanRun, { removesWitness, givesVotes, takesV
     // A witness that was unavailable even before the work stays removed.
     if (run.mayAddWitness()) perform(run, ['add witness']);
   }
-  changeVotes(run, takesVotes.toReversed(), givesVotes);
+  for (const node of takesVotes.toReversed()) restoreVote(run, node, true);
+  for (const node of givesVotes) restoreVote(run, node, false);
 }
 
-export function stateOfReplica(state: ClusterState, name: string, copy: string): StateValue {
+function stateOfReplica(state: ClusterState, name: string, copy: string): StateValue {
   return state.get('replica', replicaSubject(name, copy).name, 'state');
 }
 
@@ -53,9 +60,11 @@ export function switchOver(run: PlanRun, switchovers: readonly Switchover[]): vo
   run.wait(() => due.every(({ name, to }) => isPrimary(run.state, name, to)) && !run.areGroupsChanging());
 }
 
+/** Switches back to the replicas that are up to date again. */
 export function switchBack(run: PlanRun, switchovers: readonly Switchover[]): void {
+  const ready = switchovers.filter(({ name, from }) => stateOfReplica(run.state, name, from) === 'secondary');
   switchOver(
     run,
-    switchovers.map((switchover) => ({ ...switchover, from: switchover.to, to: switchover.from })),
+    ready.map((switchover) => ({ ...switchover, from: switchover.to, to: switchover.from })),
   );
 }

@@ -86,7 +86,7 @@ export interface RefusedDrain {
 export interface StoppedTogether {
   readonly targets: readonly StopTarget[];
   readonly startActions: readonly string[];
-  /** The name of the node that each role was on. */
+  /** The name of the node that each role of the design was on before anything was stopped. */
   readonly owners: ReadonlyMap<Group, string>;
 }
 

@@ -2,11 +2,13 @@
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { Group, VirtualMachine } from '../../model/elements';
+import { allGroups } from '../../model/guest-clusters';
+import { providersBehind } from '../../model/needs/storage';
 import { machinesOf, shouldStart } from '../../model/owners';
 import type { ClusterState } from '../../run/state';
 import { distinct } from '../../util/arrays';
-import { interventionAction } from '../recovery/steps';
-import type { Stop, StopTarget } from './measures';
+import { freeMemoryForWaiting, restorePlacementFor, rolesToMoveBack, type RoleOnNode } from './free-memory';
+import type { Measures, Stop, StopTarget } from './measures';
 import { isMachineOnline, ownerOf, perform, waitForGroups, type PlanRun } from './plan-run';
 import type { GroupMove, StoppedTogether } from './step';
 import { inStopOrder } from './stop-order';
@@ -30,14 +32,14 @@ function canShutDown(state: ClusterState, machine: VirtualMachine): boolean {
 }
 
 /** Starting a whole role would also start the resources in it that are meant to be off. */
-function startActionsOf(cluster: Cluster, target: StopTarget): readonly string[] {
+export function startActionsOf(cluster: Cluster, target: StopTarget): readonly string[] {
   if (target.kind !== 'group') return [`start virtual_machine ${writeName(target.name)}`];
   const running = target.resources.filter((resource) => shouldStart(cluster, resource));
   if (running.length === target.resources.length) return [`online group ${writeName(target.name)}`];
   return running.map(({ name }) => `online resource ${writeName(name)}`);
 }
 
-function stopTogether(run: PlanRun, targets: readonly StopTarget[]): void {
+export function stopTogether(run: PlanRun, targets: readonly StopTarget[]): void {
   const { state } = run;
   const guests = machinesIn(targets).filter((machine) => canShutDown(state, machine));
   const groups = groupsAmong(targets);
@@ -57,18 +59,16 @@ function stopTogether(run: PlanRun, targets: readonly StopTarget[]): void {
 export function stopInOrder(cluster: Cluster, run: PlanRun, stops: readonly Stop[]): readonly StoppedTogether[] {
   if (stops.length === 0) return [];
   const targets = stops.map(({ target }) => target);
+  const owners = new Map(allGroups(cluster).map((group) => [group, ownerOf(run.state, group)]));
   return inStopOrder(cluster, targets).map((together) => {
-    const owners = new Map(groupsAmong(together).map((group) => [group, ownerOf(run.state, group)]));
     stopTogether(run, together);
     return { owners, targets: together, startActions: together.flatMap((target) => startActionsOf(cluster, target)) };
   });
 }
 
 /** Roles fit where they ran before. While they were offline, a drain or the start of the cluster may have moved them. */
-function returnToOwners(run: PlanRun, owners: StoppedTogether['owners']): void {
-  const moved = [...owners].filter(
-    ([group, owner]) => ownerOf(run.state, group) !== owner && run.mayMove(group, owner),
-  );
+function returnToOwners(run: PlanRun, owners: readonly RoleOnNode[]): void {
+  const moved = owners.filter(([group, owner]) => ownerOf(run.state, group) !== owner && run.mayMove(group, owner));
   perform(
     run,
     moved.map(([group, owner]) => `move group ${writeName(group.name)} to ${writeName(owner)}`),
@@ -76,41 +76,52 @@ function returnToOwners(run: PlanRun, owners: StoppedTogether['owners']): void {
   if (moved.length > 0) run.wait(() => !run.areGroupsChanging());
 }
 
-/** A paused node starts no role. One that the design has as paused is resumed for the start only. */
-function startOnOwners(run: PlanRun, groups: readonly Group[], startActions: readonly string[]): void {
-  const owners = distinct(groups.map((group) => ownerOf(run.state, group)));
-  const paused = owners.filter((owner) => run.state.get('node', owner, 'state') === 'paused').map(writeName);
-  perform(run, [
-    ...paused.map((node) => `resume node ${node}`),
-    ...startActions,
-    ...paused.map((node) => `pause node ${node}`),
-  ]);
+/** A paused node takes and starts no role. One that the design has as paused is resumed for the start only. */
+function startOnOwners(cluster: Cluster, run: PlanRun, { isPlainDrain }: Measures, together: StoppedTogether): void {
+  const { targets, startActions } = together;
+  const owners = groupsAmong(targets).map((group) => [group, together.owners.get(group) ?? ''] as const);
+  const movingBack = isPlainDrain ? [] : rolesToMoveBack(cluster, run, together);
+  const nodes = distinct([...owners, ...movingBack].flatMap(([group, owner]) => [owner, ownerOf(run.state, group)]));
+  const paused = nodes.filter((node) => run.state.get('node', node, 'state') === 'paused').map(writeName);
+  perform(
+    run,
+    paused.map((node) => `resume node ${node}${cluster.profile.drains ? ' no_failback' : ''}`),
+  );
+  if (movingBack.length > 0) restorePlacementFor(cluster, run, together);
+  returnToOwners(run, owners);
+  perform(run, [...startActions, ...paused.map((node) => `pause node ${node}`)]);
 }
 
-/** More live moves than these for one start are not a plan that someone would follow. */
-const maxMovesForStart = 8;
-
-/** The load balancer may have given the memory of a stopped role to others. */
-function freeMemory(run: PlanRun): void {
-  for (let left = maxMovesForStart; left > 0; left -= 1) {
-    const move = run.moveForMemory(left);
-    if (!move) return;
-    run.perform([interventionAction(move, run.nextAction_ms)]);
-    run.wait(() => !run.areGroupsChanging());
-  }
+/**
+ * Divides what was stopped into what starts as soon as its nodes have booted, and the rest. The former is not clustered and uses no
+ * disk of the cluster. The nodes may need it as their domain controller.
+ */
+export function divideStarts(
+  cluster: Cluster,
+  stopped: readonly StoppedTogether[],
+): Readonly<Record<'withNodes' | 'withCluster', readonly StoppedTogether[]>> {
+  const needsCluster = (target: StopTarget): boolean =>
+    target.kind === 'group' || [...providersBehind(cluster, target)].some(({ kind }) => kind === 'disk');
+  const first = stopped.findLastIndex(({ targets }) => targets.some(needsCluster)) + 1;
+  return { withNodes: stopped.slice(first), withCluster: stopped.slice(0, first) };
 }
 
 /** Starts what was stopped, in reverse order, and waits. Returns the groups that have had to move for that. */
-export function startInOrder(run: PlanRun, stopped: readonly StoppedTogether[]): readonly GroupMove[] {
+export function startInOrder(
+  cluster: Cluster,
+  run: PlanRun,
+  measures: Measures,
+  stopped: readonly StoppedTogether[],
+): readonly GroupMove[] {
   const { state } = run;
   const groups = stopped.flatMap(({ targets }) => groupsAmong(targets));
   const owners = groups.map((group) => ownerOf(state, group));
-  for (const { targets, startActions, owners: before } of stopped.toReversed()) {
+  for (const together of stopped.toReversed()) {
+    const { targets } = together;
     run.wait(() => groupsAmong(targets).every((group) => run.isClusterOfGroupRunning(group)));
     if (!groupsAmong(targets).every((group) => run.isClusterOfGroupRunning(group))) continue;
-    returnToOwners(run, before);
-    startOnOwners(run, groupsAmong(targets), startActions);
-    freeMemory(run);
+    startOnOwners(cluster, run, measures, together);
+    freeMemoryForWaiting(run);
     waitForGroups(run, groupsAmong(targets));
     run.wait(() => machinesIn(targets).every((machine) => stateOfMachine(state, machine) !== 'starting'));
   }

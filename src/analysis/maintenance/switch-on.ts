@@ -3,15 +3,18 @@ import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, GuestCluster } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
+import { arraysOf } from '../../model/mirrors';
 import { failsWith } from '../../model/needs/failures';
 import { storagesOf } from '../../model/replicas';
 import type { TimedAction } from '../../run/input';
 import type { ClusterState } from '../../run/state';
 import { replicaSubject } from '../../run/subjects';
 import type { TraceEvent } from '../../run/trace';
+import { interventionAction } from '../recovery/steps';
 import { leavingNodes, type Measures } from './measures';
 import { actionAt, eventsSince, roundUp, second_ms, type PlanRun } from './plan-run';
 import type { DrainedHost, HostUpdate } from './step';
+import { divideStarts, startInOrder } from './stop-and-start';
 import { nodesIn } from './work-element';
 
 /** Checks whether a storage of a host has an outdated copy of a disk. */
@@ -101,24 +104,40 @@ function resumeActions(
   );
 }
 
+/** After a restart, an array waits for the other one. If that stays off, the one with the newest data is told to serve alone. */
+function forceWaitingArrays(cluster: Cluster, run: PlanRun): void {
+  const isAnyWaiting = (): boolean =>
+    arraysOf(cluster).some(({ name }) => run.state.get('array', name, 'state') === 'waiting');
+  if (!isAnyWaiting()) return;
+  run.wait(() => !isAnyWaiting());
+  const orders = run.interventions().filter((order) => order.kind === 'force array' && !order.mayLoseData);
+  for (const order of orders) run.perform([interventionAction(order, run.nextAction_ms)]);
+}
+
+export function haveJoined({ nodes }: Cluster, { state }: PlanRun, measures: Measures): boolean {
+  const hosts = measures.stopsCluster ? nodes.all : leavingNodes(measures);
+  return hosts.every(({ name, values }) => values.state === 'down' || state.get('node', name, 'state') !== 'down');
+}
+
 type Resumption = Pick<HostUpdate, 'resumed_ms' | 'noFailback'>;
 
 /** Starts the nodes, and resumes them when they have joined and `isReady`. */
 function resumeWhen(
   cluster: Cluster,
   run: PlanRun,
-  measures: Measures,
+  { measures, stopped }: DrainedHost,
   boot: Boot,
   isReady: () => boolean,
 ): Resumption {
-  const { state } = run;
-  const hosts = measures.stopsCluster ? cluster.nodes.all : leavingNodes(measures);
-  const haveJoined = (): boolean =>
-    hosts.every(({ name, values }) => values.state === 'down' || state.get('node', name, 'state') !== 'down');
   if (boot.starts.length > 0) run.perform(boot.starts);
+  const { withNodes } = divideStarts(cluster, stopped);
+  if (withNodes.length > 0 && boot.booted_ms > run.now_ms) run.runUntil(boot.booted_ms);
+  startInOrder(cluster, run, measures, withNodes);
   if (measures.stopsCluster)
     run.perform([actionAt(Math.max(boot.booted_ms + second_ms, run.nextAction_ms), 'start cluster')]);
-  run.wait(() => haveJoined() && isReady());
+  run.wait(() => haveJoined(cluster, run, measures));
+  forceWaitingArrays(cluster, run);
+  run.wait(() => haveJoined(cluster, run, measures) && isReady());
   const resumed_ms = Math.max(boot.booted_ms, run.nextAction_ms);
   const resumes = resumeActions(cluster, measures, resumed_ms, measures.usesFailback);
   if (resumes.length > 0) run.perform(resumes);
@@ -144,10 +163,10 @@ export function startAndResume(
   const isSafe = (): boolean =>
     guests.length === 0 || !risksGuestQuorum(cluster, guests, departure, eventsSince(run, from_ms));
   const isOutdated = (): boolean => leavingNodes(measures).some((host) => hasOutdatedCopy(cluster, run.state, host));
-  if (!measures.isPlainDrain) return resumeWhen(cluster, run, measures, boot, () => !isOutdated());
+  if (!measures.isPlainDrain) return resumeWhen(cluster, run, departure, boot, () => !isOutdated());
   if (isOutdated()) return resumeAtOnce('outdated_copy');
   if (!cluster.profile.drains || isSafe()) return resumeAtOnce();
   const ofHosts = eventsSince(run, from_ms).filter(({ subject }) => subject.cluster === undefined);
   if (!areOnline(run.state, groupsStoppedBy(ofHosts))) return resumeAtOnce('guest_witness');
-  return resumeWhen(cluster, run, measures, boot, isSafe);
+  return resumeWhen(cluster, run, departure, boot, isSafe);
 }

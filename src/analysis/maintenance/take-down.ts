@@ -1,4 +1,4 @@
-/** Takes an element out of service in the run of a plan: stop, keep quorum, switch over, move, shut down. */
+/** Takes an element out of service in the run of a plan: keep quorum, stop, switch over, move, shut down. */
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { isOtherRole, type ClusterNode, type Group } from '../../model/elements';
@@ -12,7 +12,8 @@ import { liveFromPriority, priorities } from '../../simulation/rules';
 import { lossFor, type Loss } from '../failures/losses';
 import { findService } from '../failures/services';
 import { leavingNodes, type Measures } from './measures';
-import { isOn, machineNames, movesOf, performMoves, preemptedIn, tryMove } from './moves';
+import { isOn, machineNames, movesOf, performMoves, preemptedIn, runsMachines, tryMove } from './moves';
+import { needsRestartToMove, tryAnyMove, tryOfflineMove } from './offline-moves';
 import { isGroupOnline, isMachineOnline, ownerOf, perform, roundUp, waitForGroups, type PlanRun } from './plan-run';
 import { keepQuorum, switchOver } from './quorum-and-replicas';
 import type { DrainedHost, GroupMove, RefusedDrain } from './step';
@@ -67,31 +68,39 @@ function groupsOn({ groups }: Cluster, { state }: PlanRun, hosts: readonly Clust
   return groups.all.filter((group) => isOn(state, group, hosts));
 }
 
-function runsMachines({ state }: PlanRun, group: Group): boolean {
-  return machineNames([group]).some((name) => isMachineOnline(state, name));
-}
-
-/** A drain saves virtual machines of low priority, and leaves those behind that cannot move live. */
-function moveAheadOfDrain(run: PlanRun, groups: readonly Group[]): readonly Group[] {
+/**
+ * A drain saves virtual machines of low priority, and leaves those behind that cannot move live. If the plan names the targets of
+ * its moves, nothing is left to the drain.
+ */
+function moveAheadOfDrain(
+  cluster: Cluster,
+  run: PlanRun,
+  groups: readonly Group[],
+  measures: Measures,
+): readonly Group[] {
+  const namesTargets = measures.moves.length > 0;
   return groups.filter((group) => {
     if (!runsMachines(run, group)) return false;
-    if (priorities[group.values.priority] < liveFromPriority && tryMove(run, group, ['live'])) return true;
-    return run.whyLeftBehind(group) !== undefined && tryMove(run, group, ['quick']);
+    const isLow = priorities[group.values.priority] < liveFromPriority;
+    if ((isLow || namesTargets) && tryMove(run, group, ['live'])) return true;
+    const isLeftBehind = cluster.profile.drains && run.whyLeftBehind(group) !== undefined;
+    return (isLeftBehind || needsRestartToMove(run, group)) && tryOfflineMove(cluster, run, group);
   });
 }
 
 /** Moves the groups of a host to others. Returns those that were moved one by one. */
-function drain(cluster: Cluster, run: PlanRun, host: ClusterNode, { isPlainDrain }: Measures): readonly Group[] {
+function drain(cluster: Cluster, run: PlanRun, host: ClusterNode, measures: Measures): readonly Group[] {
+  const { isPlainDrain } = measures;
   const { drains } = cluster.profile;
   const own = groupsOn(cluster, run, [host]);
   const running = own.filter((group) => runsMachines(run, group));
   const replicated = replicatedGroups(cluster, run.state, own);
   if (!isPlainDrain && run.poolRefusesDrain(host))
-    return own.filter((group) => isOn(run.state, group, [host]) && tryMove(run, group, ['live', 'quick']));
+    return own.filter((group) => isOn(run.state, group, [host]) && tryAnyMove(cluster, run, group));
   // Before Windows Server 2012, nodes cannot be drained, and a second live migration is refused.
   const movedLive =
     !drains && hasLiveMigration(cluster) ? running.filter((group) => tryMove(run, group, ['live'])) : [];
-  const movedAhead = drains && !isPlainDrain ? moveAheadOfDrain(run, own) : [];
+  const movedAhead = isPlainDrain ? [] : moveAheadOfDrain(cluster, run, groupsOn(cluster, run, [host]), measures);
   perform(run, [`${drains ? 'drain' : 'stop'} node ${writeName(host.name)}`]);
   run.wait(() => !run.isBeingEmptied(host));
   run.wait(() => replicated.every((group) => isGroupOnline(run.state, group)));
@@ -187,8 +196,9 @@ function switchOff({ name }: Cluster, run: PlanRun, measures: Measures): void {
 export function takeDown(cluster: Cluster, run: PlanRun, measures: Measures): DrainedHost {
   const from_ms = run.nextAction_ms;
   const firstEvent = run.events.length;
-  const stopped = stopInOrder(cluster, run, measures.stops);
+  // What is stopped can have the witness.
   keepQuorum(run, measures);
+  const stopped = stopInOrder(cluster, run, measures.stops);
   pauseNodes(run, measures);
   const departure = emptyNodes(cluster, run, measures);
   switchOff(cluster, run, measures);

@@ -197,8 +197,8 @@ function isEquipment({ step }: StepContext, { form }: Batch): boolean {
   return [...handOvers, ...equipment].some(({ kind }) => form === `shutdown ${kind}` || form === `start ${kind}`);
 }
 
-function isStop({ form }: Batch): boolean {
-  return form === 'stop virtual_machine' || form === 'offline group';
+function isForcedArray({ actions }: Batch): boolean {
+  return actions[0]?.phrase.verb === 'force';
 }
 
 function isStart({ form }: Batch): boolean {
@@ -212,6 +212,7 @@ function describeInstruction({ text, reason }: ChecklistInstruction): string {
 /** Only the administrator can turn something off or on, and see that it has booted. */
 function powerQuestions(context: StepContext, batch: Batch, isFirst: boolean): readonly string[] {
   const { plan, step, isAfterWork } = context;
+  if (isForcedArray(batch)) return confirmations([describeInstruction(batch.instruction)], 'done');
   if (plan.isPatchNight || !(isEquipment(context, batch) || batch.form === 'start node')) return [];
   const { text } = batch.instruction;
   const hosts = hostsOf(step);
@@ -253,7 +254,7 @@ function batchCommands(context: StepContext, batches: readonly Batch[]): readonl
 function takeDownCommands(context: StepContext, batches: readonly Batch[]): readonly string[] {
   const { cluster, plan, step } = context;
   const commands = batchCommands(context, batches);
-  const stopsEnd = batches.findLastIndex(isStop) + 1;
+  const stopsEnd = batches.findLastIndex(({ instruction }) => instruction.isStop) + 1;
   const powerOff = batches.findIndex(({ form }) => form === 'stop cluster' || form.startsWith('shutdown '));
   const runningEnd = Math.max(powerOff, batches.findIndex(({ form }) => form === 'stop cluster') + 1);
   const whileRunning = [
@@ -279,12 +280,15 @@ function takeDownCommands(context: StepContext, batches: readonly Batch[]): read
 }
 
 function isPowerOn(context: StepContext, batch: Batch): boolean {
-  return batch.form === 'start node' || batch.form === 'start cluster' || isEquipment(context, batch);
+  return ['start node', 'start cluster'].includes(batch.form) || isForcedArray(batch) || isEquipment(context, batch);
 }
 
 function bringBackCommands(context: StepContext, batches: readonly Batch[]): readonly string[] {
   const commands = batchCommands(context, batches);
-  const powerOnEnd = batches.findLastIndex((batch) => isPowerOn(context, batch)) + 1;
+  const { nodes, stopsCluster } = context.step.measures;
+  // What starts before the nodes are resumed does not wait until they have joined: they may need it for that.
+  const resumeStart = nodes.length > 0 && !stopsCluster ? batches.findIndex(({ form }) => form === 'resume node') : 0;
+  const powerOnEnd = Math.max(resumeStart, batches.findLastIndex((batch) => isPowerOn(context, batch)) + 1);
   const resumeEnd = Math.max(powerOnEnd, batches.findLastIndex(({ form }) => form === 'resume node') + 1);
   return [
     ...commands.slice(0, powerOnEnd).flat(),

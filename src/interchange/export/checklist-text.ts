@@ -8,6 +8,8 @@ export interface ChecklistInstruction {
   readonly text: string;
   /** Sentences; empty if it needs none. */
   readonly reason: string;
+  /** Whether it shuts down what stays off during the work. */
+  readonly isStop: boolean;
   readonly actions: readonly TimedAction[];
 }
 

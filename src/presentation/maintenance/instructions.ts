@@ -1,13 +1,15 @@
 /** The actions of one step of a plan as instructions for an administrator, each with its reason. */
 import type { Measures } from '../../analysis/maintenance/measures';
+import { restartedRoles } from '../../analysis/maintenance/offline-moves';
 import type { MaintenanceStep } from '../../analysis/maintenance/plan';
-import { stopTargetOf } from '../../analysis/maintenance/stop-order';
 import type { ActionId } from '../../language/schema/actions';
+import { arrayOfAction } from '../../model/array-actions';
 import type { Cluster } from '../../model/cluster';
 import { findGroup } from '../../model/guest-clusters';
+import { describeArray } from '../../model/mirrors';
 import { hasAvailabilityGroup } from '../../model/replicas';
 import { nameInSlot, type TimedAction } from '../../run/input';
-import { distinct, groupBy } from '../../util/arrays';
+import { distinct, groupBy, present } from '../../util/arrays';
 import { capitalised, formatList, formatSome } from '../../util/text';
 import {
   describeClusterStop,
@@ -25,6 +27,8 @@ export interface Instruction {
   readonly text: string;
   /** Sentences; empty if it needs none. */
   readonly reason: string;
+  /** Whether it shuts down what stays off during the work. */
+  readonly isStop: boolean;
   /** Whether it switches the element itself off or on. */
   readonly isWork: boolean;
   readonly actions: readonly TimedAction[];
@@ -43,6 +47,8 @@ const kindsOfActions = {
   'add witness': 'addWitness',
   'pause node': 'pause',
   'switch over': 'switchOver',
+  'force failover': 'forceArray',
+  'force array': 'forceArray',
   'move group': 'move',
   'drain node': 'move',
   'stop node': 'move',
@@ -56,9 +62,23 @@ const kindsOfActions = {
 } as const satisfies Partial<Record<ActionId, string>>;
 
 type InstructionKind =
-  (typeof kindsOfActions)[keyof typeof kindsOfActions] | 'failOver' | 'moveInGuest' | 'handOver' | 'equipment';
+  | (typeof kindsOfActions)[keyof typeof kindsOfActions]
+  | 'restart'
+  | 'failOver'
+  | 'moveInGuest'
+  | 'handOver'
+  | 'equipment';
 
 const kindsByForm: ReadonlyMap<string, InstructionKind> = new Map(Object.entries(kindsOfActions));
+
+/** The actions with which a role is shut down, moved and started. */
+const restartForms: ReadonlySet<string> = new Set<ActionId>([
+  'stop virtual_machine',
+  'offline group',
+  'move group',
+  'online group',
+  'online resource',
+]);
 
 /** Consecutive actions of one kind. */
 interface Part {
@@ -81,16 +101,18 @@ function formatNames({ actions }: Part, slot: string): string {
   return formatSome(namesIn(actions, slot), maxNames);
 }
 
+/** Returns the name of what an action is about. For a resource, that is its role. */
+function targetOf(cluster: Cluster, { phrase }: TimedAction): string {
+  const name = phrase.arguments[0]?.words[0]?.text ?? '';
+  const isOfResource = phrase.form.endsWith('virtual_machine') || phrase.form === 'online resource';
+  const resource = isOfResource ? cluster.resources.get(name.toLowerCase()) : undefined;
+  return cluster.groups.get(resource?.group)?.name ?? name;
+}
+
 /** Returns `A and B, then DC2`: the roles and virtual machines of some actions, in the order of their first action. */
 function formatTargets({ cluster, actions }: Part): string {
-  const targetOf = ({ phrase }: TimedAction): string => {
-    const name = phrase.arguments[0]?.words[0]?.text ?? '';
-    const machine = phrase.form.endsWith('virtual_machine')
-      ? cluster.virtualMachines.get(name.toLowerCase())
-      : undefined;
-    return machine ? stopTargetOf(cluster, machine).name : name;
-  };
-  const firstTimes = [...groupBy(actions, targetOf)].map(([name, [first]]) => ({ name, time_ms: first.time_ms }));
+  const byTarget = groupBy(actions, (action) => targetOf(cluster, action));
+  const firstTimes = Array.from(byTarget, ([name, [first]]) => ({ name, time_ms: first.time_ms }));
   const together = [...groupBy(firstTimes, ({ time_ms }) => time_ms).values()];
   return together
     .map((targets) =>
@@ -119,6 +141,22 @@ function describeMoves({ measures, actions, isAfterWork }: Part): Words {
   if (measures.moves.length > 0) return [text, 'A drain would not find memory for all roles.'];
   if (others.length > 0) return [text, `${formatSome(others)} cannot be drained.`];
   return [text, `A drain would not move ${namesIn(actions, 'GROUP').length === 1 ? 'it' : 'them'} live.`];
+}
+
+function describeRestarts({ actions, isAfterWork }: Part): Words {
+  const roles = namesIn(actions, 'GROUP');
+  const names = formatSome(roles, maxNames);
+  const it = roles.length === 1 ? 'it' : 'each';
+  if (isAfterWork) return [`Shut down ${names}, move ${it} back, and start it`];
+  return [`Shut down ${names}, move ${it}, and start it`, 'The processors of the nodes differ.'];
+}
+
+function describeForcedArrays({ cluster, actions }: Part): Words {
+  const arrays = actions.flatMap(({ phrase }) => present(arrayOfAction(cluster, phrase))).map(describeArray);
+  return [
+    `Let ${formatList(arrays)} serve alone, in its management tool`,
+    'It has the newest data, but waits for the other array.',
+  ];
 }
 
 function describeSwitchovers({ cluster, measures, actions, isAfterWork }: Part): Words {
@@ -150,11 +188,13 @@ const wordings: Readonly<Record<InstructionKind, (part: Part) => Words>> = {
   start: (part) => [`Start ${formatTargets(part)}`],
   giveVotes: (part) => describeVotes(`Give ${formatNames(part, 'NODE')} a vote`, part),
   takeVotes: (part) => describeVotes(`Take the vote from ${formatNames(part, 'NODE')}`, part),
-  removeWitness: ({ cluster }) => ['Remove the witness', describeWitnessRemoval(cluster)],
+  removeWitness: ({ cluster, measures }) => ['Remove the witness', describeWitnessRemoval(cluster, measures)],
   addWitness: () => ['Add the witness again'],
   pause: (part) => [`Pause ${formatNames(part, 'NODE')}`, describeLostConnections(part.cluster, part.measures)],
   switchOver: describeSwitchovers,
+  forceArray: describeForcedArrays,
   move: describeMoves,
+  restart: describeRestarts,
   failOver: (part) => [`Fail ${formatNames(part, 'GROUP')} over in SQL Server`],
   moveInGuest: (part) => [`Move ${formatNames(part, 'GROUP')} to another member of the guest cluster`],
   drainNlb: (part) => [`Drain NLB on ${formatNames(part, 'VIRTUAL_MACHINE')}`],
@@ -184,9 +224,12 @@ function kindOf(cluster: Cluster, { handOvers }: Measures, { phrase }: TimedActi
 /** Returns the instructions of a step in their order. `start_ms`: when its plan begins in the run. */
 export function instructionsOf(cluster: Cluster, step: MaintenanceStep, start_ms: number): readonly Instruction[] {
   const { measures } = step;
+  const restarted = restartedRoles(step);
+  const isOfRestart = (action: TimedAction): boolean =>
+    restartForms.has(action.phrase.form) && restarted.has(targetOf(cluster, action));
   const parts: { kind: InstructionKind; at_ms: number; isAfterWork: boolean; actions: TimedAction[] }[] = [];
   for (const action of step.actions) {
-    const kind = kindOf(cluster, measures, action);
+    const kind = isOfRestart(action) ? 'restart' : kindOf(cluster, measures, action);
     const at_ms = action.time_ms - start_ms;
     const isAfterWork = at_ms >= step.started_ms;
     const last = parts.at(-1);
@@ -197,6 +240,6 @@ export function instructionsOf(cluster: Cluster, step: MaintenanceStep, start_ms
     measures.equipment.length > 0 ? ['equipment'] : ['shutDownNodes', 'startNodes'];
   return parts.map(({ kind, at_ms, isAfterWork, actions }) => {
     const [text, reason = ''] = wordings[kind]({ cluster, measures, actions, isAfterWork });
-    return { at_ms, text, reason, isWork: workKinds.includes(kind), actions };
+    return { at_ms, text, reason, isStop: kind === 'stop', isWork: workKinds.includes(kind), actions };
   });
 }

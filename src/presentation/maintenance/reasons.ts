@@ -62,8 +62,9 @@ export function describeLostConnections(cluster: Cluster, { nodes, element }: Me
   );
 }
 
-export function describeWitnessRemoval(cluster: Cluster): string {
-  return `The remaining nodes would lose quorum while ${quorumSetup(cluster).witness ?? 'the witness'} has a vote.`;
+export function describeWitnessRemoval(cluster: Cluster, { stopsCluster }: Measures): string {
+  const harm = stopsCluster ? 'The cluster would not start again' : 'The remaining nodes would lose quorum';
+  return `${harm} while ${quorumSetup(cluster).witness ?? 'the witness'} has a vote.`;
 }
 
 export function describeClusterStop({ element, stops }: Measures): string {

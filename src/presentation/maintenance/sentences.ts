@@ -86,6 +86,7 @@ const explanations: Readonly<Record<InterruptionReason, string>> = {
   replica: 'The Cluster Shared Volume with the data is unavailable until its replica has taken over.',
   reconnect: 'After a move to another subnet, clients need the reconnect_time to find the new address.',
   device: 'A virtual machine with an assigned device cannot move live: it is shut down, and starts on the other node.',
+  restarted: 'A virtual machine cannot continue on other processors: it is shut down, and starts on the other node.',
   saved: 'A role with other resources than virtual machines and disks cannot move live: it goes offline to move.',
   member: 'A role of a guest cluster stops with its virtual machine. An NLB cluster stops if too few members are left.',
   moved: 'Roles without virtual machines cannot move live: they go offline, and come online on the other node.',

@@ -85,6 +85,7 @@ function detailedInstructions(cluster: Cluster, plan: Maintenance, step: Mainten
     at_ms: returned_ms,
     text: `Wait for the ${catchUpLabel(cluster, 'storage repair')}`,
     reason: `It takes ${formatSeconds(to_ms - returned_ms)}.`,
+    isStop: false,
     isWork: false,
     actions: [],
   };

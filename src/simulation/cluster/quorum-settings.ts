@@ -97,6 +97,15 @@ export function setWitnessUse(engine: Engine, isUsed: boolean, cause: number): v
   engine.witnessFailedAt = engine.witnessRestart = engine.witnessLostAt = undefined;
 }
 
+function withWeight({ quorum }: Engine, { node }: NodeRun, hasVote: boolean): QuorumSetup {
+  return { ...quorum, changedWeights: new Map(quorum.changedWeights).set(node.key, Number(hasVote)) };
+}
+
+/** Checks whether a node has another weight, and the cluster would accept this one. */
+export function maySetNodeWeight(engine: Engine, node: NodeRun, hasVote: boolean): boolean {
+  return hasWeight(engine, node) !== hasVote && whyRefused(engine, withWeight(engine, node, hasVote)) === undefined;
+}
+
 /** Sets the weight of a node to 1 or 0. */
 export function setNodeWeight(engine: Engine, node: NodeRun, hasVote: boolean, cause: number): void {
   const { subject } = node;
@@ -105,8 +114,7 @@ export function setNodeWeight(engine: Engine, node: NodeRun, hasVote: boolean, c
     recordRefusal(engine, { kind: 'quorum', subject, cause, text });
     return;
   }
-  const changedWeights = new Map(engine.quorum.changedWeights).set(node.node.key, Number(hasVote));
   const text = hasVote ? `${subject.name} gets a vote` : `${subject.name} gives up its vote`;
   const refusal = `The vote of ${subject.name} cannot be changed`;
-  changeQuorum(engine, { setup: { ...engine.quorum, changedWeights }, subject, text, refusal }, cause);
+  changeQuorum(engine, { setup: withWeight(engine, node, hasVote), subject, text, refusal }, cause);
 }

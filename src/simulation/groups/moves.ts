@@ -196,6 +196,12 @@ export function mayMove(engine: Engine, group: GroupRun, order: MoveOrder): bool
   return !('why' in planMove(engine, group, order));
 }
 
+/** Returns the node that the group would move to now; undefined if it cannot be moved. */
+export function targetOfMove(engine: Engine, group: GroupRun, order: MoveOrder): NodeRun | undefined {
+  const plan = planMove(engine, group, order);
+  return 'why' in plan ? undefined : plan.target;
+}
+
 /** Before live migration, there was no type of migration to choose: each move took the offline action. */
 function isQuickMigration({ cluster }: Engine, { mode }: MoveOrder): boolean {
   return mode === 'quick' && cluster.profile.liveMigration;

@@ -3,11 +3,12 @@ import { faultAction } from '../../../src/analysis/failures/faults';
 import { findService, type Service } from '../../../src/analysis/failures/services';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import type { MaintenanceRun } from '../../../src/analysis/maintenance/plan';
-import { actionAt } from '../../../src/analysis/maintenance/plan-run';
+import { actionAt, isGroupOnline, ownerOf } from '../../../src/analysis/maintenance/plan-run';
 import { simulateMaintenance } from '../../../src/analysis/maintenance/plan-runs';
 import type { WorkElement } from '../../../src/analysis/maintenance/work-element';
 import type { Cluster } from '../../../src/model/cluster';
 import type { Server, VirtualMachine } from '../../../src/model/elements';
+import { allGroups, membersOf } from '../../../src/model/guest-clusters';
 import { domainControllersOf } from '../../../src/model/needs/needs';
 import { dataLossIn } from '../../../src/run/data-loss';
 import { endState } from '../../../src/run/state';
@@ -15,7 +16,8 @@ import type { Outage, Run, TraceEvent } from '../../../src/run/trace';
 import { priorities } from '../../../src/simulation/rules';
 import { runToEnd } from '../../../src/util/slices';
 
-const work_ms = 4 * 3_600_000;
+const hour_ms = 3_600_000;
+const work_ms = 4 * hour_ms;
 
 function servicesWith(cluster: Cluster, { outages }: Run, test: (outage: Outage) => boolean): readonly Service[] {
   return outages.filter(test).flatMap(({ subject }) => findService(cluster, subject) ?? []);
@@ -50,19 +52,32 @@ function needlessStops(
   );
 }
 
-/** A role that needs longer than its pending timeout runs at the start of a design, but never starts again. */
-function canRestart(simulator: FailureSimulator, { group }: Service): boolean {
-  if (!group) return true;
-  const orders = ['offline', 'online'].map((verb, index) =>
-    actionAt(index * 3_600_000, `${verb} group "${group.name}"`),
+/**
+ * Returns what is down after each role was stopped and started once, without any other work. A role that needs longer than its
+ * pending timeout, or a name without a domain controller, runs at the start of a design but never starts again.
+ */
+function lostByRestart(simulator: FailureSimulator): readonly Service[] {
+  const { cluster } = simulator;
+  const atRest = endState(simulator.atRest.run);
+  const roles = allGroups(cluster).filter(
+    (role) => isGroupOnline(atRest, role) && atRest.get('node', ownerOf(atRest, role), 'state') !== 'paused',
   );
-  const isPaused = simulator.cluster.nodes.get(group.values.owner?.key)?.values.state === 'paused';
-  return isPaused || endState(simulator.run(orders)).get('group', group.name, 'state') === 'online';
+  const orders = roles.flatMap(({ name }, index) => [
+    actionAt((index + 1) * hour_ms, `offline group "${name}"`),
+    actionAt((index + 1) * hour_ms + 300_000, `online group "${name}"`),
+  ]);
+  return servicesWith(cluster, simulator.run(orders), ({ to_ms }) => to_ms === null);
 }
 
 /** A guest cluster without roles has nothing to stop. */
 function canBeStopped({ guestClusters }: Cluster, { kind, name }: Service): boolean {
   return kind !== 'guest_cluster' || guestClusters.get(name.toLowerCase())?.groups.length !== 0;
+}
+
+/** A member of a guest cluster that is only cut off from clients may keep running, because its vote can be needed. */
+function isVotingMember(cluster: Cluster, { subject, waits }: Outage): boolean {
+  const members = cluster.guestClusters.all.flatMap((guest) => membersOf(cluster, guest));
+  return members.some(({ name }) => name === subject.name) && waits.every(({ why }) => why === 'cut_off');
 }
 
 function violationsOf(simulator: FailureSimulator, element: WorkElement, plan: MaintenanceRun): readonly string[] {
@@ -73,21 +88,30 @@ function violationsOf(simulator: FailureSimulator, element: WorkElement, plan: M
   const lastsForTheWork = ({ from_ms, to_ms }: Outage): boolean =>
     from_ms < step.started_ms && (to_ms ?? Infinity) >= step.started_ms;
   const off = servicesWith(cluster, run, lastsForTheWork);
-  const late = servicesWith(cluster, run, (outage) => lastsForTheWork(outage) && outage.from_ms >= step.drained_ms);
+  const late = servicesWith(
+    cluster,
+    run,
+    (outage) => lastsForTheWork(outage) && outage.from_ms >= step.drained_ms && !isVotingMember(cluster, outage),
+  );
   // A role with automatic failback tries to return without any action.
   const isRefusedAction = ({ code, time_ms, subject }: TraceEvent): boolean =>
     code === 'refused' &&
     time_ms >= step.from_ms &&
     !(time_ms >= step.started_ms && cluster.groups.get(subject.name.toLowerCase())?.values.auto_failback);
+  const isSpare = (service: Service): boolean =>
+    plan.interrupted.some((outage) => outage.service === service && outage.isSpareController);
   const name = (what: string) => (service: Service) => `${what}: ${service.name}`;
   return [
     ...(run.events.length === plan.run.events.length ? [] : ['simulate does not repeat the run']),
     ...run.events.filter(isRefusedAction).map(({ text }) => `refused: ${text}`),
     ...dataLossIn(run).map(({ text }) => `data: ${text}`),
     ...servicesWith(cluster, run, ({ to_ms }) => to_ms === null)
-      .filter((service) => canRestart(simulator, service))
+      .filter((service) => !lostByRestart(simulator).includes(service))
       .map(name('stays down')),
     ...late.filter((service) => canBeStopped(cluster, service)).map(name('not stopped before')),
+    ...(plan.isPossible && element.kind !== 'cluster' ? off.filter((service) => !isSpare(service)) : []).map(
+      name('off in a plan that passes'),
+    ),
     ...needlessStops(simulator, element, plan, off).map(name('needlessly off')),
   ];
 }

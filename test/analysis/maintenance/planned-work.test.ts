@@ -191,6 +191,120 @@ it('resumes a paused node to take its roles back, and pauses it again', () => {
   ]);
 });
 
+/** Two nodes with 64 GB each, and these attributes. */
+function pair(cluster: string, first: string, second: string, ...rest: string[]): string {
+  return [
+    `cluster C { ${cluster} }`,
+    'defaults { node { memory = 64GB  memory_reserve = 0GB } }',
+    `node N1 { ${first} }\nnode N2 { ${second} }`,
+    'disk V1 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\V1" }',
+    ...(rest.some((line) => line.startsWith('storage SAN')) ? [] : ['storage SAN']),
+    ...rest,
+  ].join('\n');
+}
+
+const withCloud = 'version = "2022"  quorum { witness = "account" }';
+
+describe('a virtual machine on a node with other processors', () => {
+  it.each([
+    ['of another generation', 'processor_generation', '', 'M restarted'],
+    ['of another manufacturer', 'processor_vendor', 'processor_compatibility = true', 'M restarted'],
+    ['of another generation, with compatibility', 'processor_generation', 'processor_compatibility = true', ''],
+  ])('%s moves, and returns', (_, attribute, setting, interrupted) => {
+    const role = machine('M', 'N1', 8).replace('memory =', `${setting}  memory =`);
+    const plan = planFor(pair(withCloud, `${attribute} = amd`, `${attribute} = intel`, role), 'node N1');
+    expect(plan.interrupted.map(({ service, why }) => `${service.name} ${why}`).join()).toBe(interrupted);
+    expect([plan.isPossible, plan.stopped, plan.displaced]).toEqual([true, [], []]);
+  });
+
+  it('is moved by hand if a drain would fill the only node with its processors', () => {
+    const roles = [machine('A', 'N1', 16), machine('B', 'N1', 16), machine('Full', 'N3', 40)];
+    const design = pair(withCloud, 'processor_vendor = amd', 'processor_vendor = intel', 'node N3', ...roles);
+    expect(planFor(design, 'node N1').stopped).toEqual([]);
+  });
+});
+
+describe('everything returns', () => {
+  const local = (name: string, gb: number): string => `virtual_machine ${name} { host = N1  memory = ${gb}GB }`;
+  const prefersFirst = 'auto_failback = true  preferred_owners = [N1]';
+  it.each([
+    [
+      'a machine that is not clustered, before a failback takes its memory',
+      pair(withCloud, '', '', local('Own', 30), machine('M', 'N2', 40, prefersFirst)),
+      'node N1',
+      ['start virtual_machine', 'resume node'],
+      'start virtual_machine Own, resume node N1 failback',
+    ],
+    [
+      'a domain controller that the cluster needs to start',
+      pair('version = "2008R2"  domain_controllers = [DC]', '', '', local('DC', 4), machine('M', 'N2', 8)),
+      'cluster',
+      ['start virtual_machine', 'start cluster'],
+      'start virtual_machine DC, start cluster',
+    ],
+    [
+      'a virtual SAN whose other node is down',
+      pair(withCloud, '', 'state = down', 'storage SAN { mirrored = [N1, N2] }', machine('M', 'N1', 8)),
+      'cluster',
+      ['force failover'],
+      'force failover of SAN to N1',
+    ],
+    [
+      'a cluster whose witness is on one of its virtual machines',
+      pair('version = "2022"  quorum { witness = "\\\\M\\W" }', '', 'state = down', machine('M', 'N1', 8)),
+      'cluster',
+      ['remove witness', 'stop virtual_machine', 'add witness'],
+      'remove witness, stop virtual_machine M, add witness',
+    ],
+    [
+      'a role of a paused node that boots last',
+      pair(withCloud, 'state = paused  boot_time = 5m', '', machine('M', 'N1', 40), machine('Other', 'N2', 40)),
+      'cluster',
+      ['resume node', 'move group', 'pause node'],
+      'resume node N1 no_failback, move group M to N1, pause node N1',
+    ],
+  ])('%s', (_, design, element, forms, expected) => {
+    const plan = planFor(design, element);
+    expect([actionsOf(plan, ...forms), plan.interrupted.filter(({ staysDown }) => staysDown)]).toEqual([expected, []]);
+  });
+
+  it('a role whose memory the load balancer has given away', () => {
+    const other = [
+      'storage Other',
+      'disk V2 { storage = Other  shared_volume = true  volume "C:\\ClusterStorage\\V2" }',
+    ];
+    const roles = [machine('M', 'N1', 60), machine('A', 'N2', 30, '', 'V2'), machine('B', 'N2', 30, '', 'V2')];
+    const plan = planFor(pair(withCloud, '', '', ...other, ...roles), 'storage SAN');
+    expect([plan.isBalanced, plan.displaced, namesOf(plan.stopped)]).toEqual([true, [], 'M']);
+  });
+});
+
+describe('a guest cluster keeps running', () => {
+  it('if it keeps quorum while two of its three members shut down', () => {
+    const other = [
+      'storage Other',
+      'disk V2 { storage = Other  shared_volume = true  volume "C:\\ClusterStorage\\V2" }',
+    ];
+    const members = [machine('G1', 'N1', 4, '', 'V2'), machine('G2', 'N1', 4), machine('G3', 'N2', 4)];
+    const guest = 'guest_cluster G { members = [G1, G2, G3]  group R { owner = G1  generic_service S } }';
+    expect(namesOf(planFor(pair(withCloud, '', '', ...other, ...members, guest), 'storage SAN').stopped)).toBe('G2 G3');
+  });
+
+  it('with the vote of a member that is only cut off from clients', () => {
+    const design = pair(
+      withCloud,
+      'adapter A { switch = SW1  networks = [LAN] }',
+      'adapter A { switch = SW2  networks = [LAN] }',
+      'switch SW1\nswitch SW2\nnetwork LAN\nnetwork Heartbeat { role = cluster }\nserver FS { switch = SW2 }',
+      machine('G1', 'N1', 4),
+      'virtual_machine G2 { host = N2  memory = 4GB }',
+      'guest_cluster G { members = [G1, G2]  quorum { witness = "\\\\FS\\G" }  group R { generic_service S } }',
+    );
+    const plan = planFor(design, 'switch SW2');
+    expect([namesOf(plan.stopped), actionsOf(plan, 'stop virtual_machine')]).toEqual(['G2', '']);
+  });
+});
+
 describe('what cannot run', () => {
   it('stops before what it needs, domain controllers last, and starts in reverse', () => {
     const roles = [machine('DC', 'H1', 4), machine('DB', 'H1', 8), machine('Web', 'H2', 8, 'starts_after = [DB]')];

@@ -114,13 +114,13 @@ ${machine('DB', 'A2', '1GB')}`;
     expect(json).toMatchObject({
       stopped: ['RDS'],
       applications: [
-        { name: 'Desktops', outages: [{ from_ms: 0 }] },
+        { name: 'Desktops', outages: [{ from_ms: 1000 }] },
         { name: 'Orders', outages: [] },
       ],
       without_plan: { may_lose_data: [] },
       steps: [{ element: { kind: 'site', name: 'North' } }],
     });
-    expect(json.steps[0].instructions[0]).toMatchObject({ at_ms: 0, text: 'Shut down RDS' });
+    expect(json.steps[0].instructions[1]).toMatchObject({ at_ms: 1000, text: 'Shut down RDS' });
     expect(json.steps[0].on_ms - json.steps[0].off_ms).toBe(3_600_000);
   });
 

@@ -1,0 +1,63 @@
+/** Finds the smallest change of the quorum with which a cluster gets through the work. */
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode } from '../../model/elements';
+import { quorumSetup } from '../../model/quorum';
+import { leavingNodes, unchangedQuorum, type Measures, type QuorumMeasures } from './measures';
+import { startAndResume, switchOn } from './switch-on';
+import type { Prober, Trial } from './trial';
+
+function hasVote({ values }: ClusterNode): boolean {
+  return values.node_weight !== 0;
+}
+
+/** Returns the choices for the votes of the nodes, beginning with no change. */
+function voteChoices({ nodes, version }: Cluster, measures: Measures): readonly QuorumMeasures[] {
+  if (version === '2008') return [unchangedQuorum];
+  const leaving = leavingNodes(measures);
+  const down = nodes.all.filter(({ values }) => values.state === 'down');
+  const givesVotes = nodes.all.filter((node) => !down.includes(node) && !leaving.includes(node) && !hasVote(node));
+  // A node that is down loses its vote first, so that a majority is present after each change.
+  const absent = measures.stopsCluster ? down : [...down, ...leaving];
+  const takesVotes = absent.filter(hasVote);
+  return [
+    unchangedQuorum,
+    ...(givesVotes.length > 0 ? [{ ...unchangedQuorum, givesVotes }] : []),
+    ...(takesVotes.length > 0 ? [{ ...unchangedQuorum, givesVotes, takesVotes }] : []),
+  ];
+}
+
+/** Returns the measures with each change of the quorum, the smallest first. */
+function withEachChange(cluster: Cluster, measures: Measures): readonly Measures[] {
+  const witnessChoices = quorumSetup(cluster).witness === undefined ? [false] : [false, true];
+  const [, ...changed] = voteChoices(cluster, measures).flatMap((votes) =>
+    witnessChoices.map((removesWitness) => ({ ...measures, ...votes, removesWitness })),
+  );
+  return changed;
+}
+
+/** Changes as little of the quorum as keeps it. If nothing does, the cluster is stopped in order. */
+export function withQuorum(cluster: Cluster, probe: Prober, measures: Measures): Trial {
+  const unchanged = probe(measures);
+  if (!unchanged.losesQuorum) return unchanged;
+  for (const changed of withEachChange(cluster, measures)) {
+    const trial = probe(changed);
+    if (!trial.losesQuorum) return trial;
+  }
+  return probe({ ...measures, ...unchangedQuorum, switchovers: [], stopsCluster: true });
+}
+
+function formsAgain(cluster: Cluster, { run, drained, measures }: Trial): boolean {
+  startAndResume(cluster, run, drained, switchOn(cluster, run, measures, run.nextAction_ms), []);
+  return run.state.get('cluster', cluster.name, 'state') === 'running';
+}
+
+/** A stopped cluster cannot form with a witness that needs one of its roles. Changes the quorum if the cluster only starts with that. */
+export function withQuorumToStart(cluster: Cluster, probe: Prober, measures: Measures): Measures {
+  const changes = measures.stopsCluster ? withEachChange(cluster, measures) : [];
+  if (changes.length === 0) return measures;
+  const starts = (candidate: Measures): boolean => {
+    const trial = probe(candidate);
+    return !trial.losesQuorum && formsAgain(cluster, trial);
+  };
+  return [measures, ...changes].find(starts) ?? measures;
+}
