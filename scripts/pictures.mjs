@@ -9,11 +9,9 @@ import { answerNewDesign } from '../test/browser/driver/new-design.mjs';
 import { panel, panelFrames, propertiesView } from '../test/browser/driver/panel.mjs';
 import { treeRow } from '../test/browser/driver/side-bar.mjs';
 import { repeatUntil } from '../test/browser/driver/until.mjs';
-import { closeWorkbench, openWindow } from '../test/browser/driver/workbench.mjs';
-import { buildProject, installWorkbench } from './lib/prepare.mjs';
+import { buildProject, installProject, installWorkbench } from './lib/prepare.mjs';
 import { inProject } from './lib/project.mjs';
 import { runMain } from './lib/run.mjs';
-import { launchBrowser } from './workbench/browser.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -185,6 +183,7 @@ const panels = {
 async function reportPicture() {
   const design = inProject('examples/small-business.hacluster');
   const html = execFileSync(process.execPath, [inProject('dist/cli.js'), 'export', design, '--to', 'html']);
+  const { launchBrowser } = await import('./workbench/browser.mjs');
   const browser = await launchBrowser();
   try {
     const page = await browser.newPage({ viewport: { width: 780, height: 1100 } });
@@ -207,8 +206,11 @@ async function settled(page, clip) {
 }
 
 await runMain(async () => {
+  installProject();
   installWorkbench();
   buildProject();
+  // The driver needs playwright-core, which is installed with the workbench.
+  const { closeWorkbench, openWindow } = await import('../test/browser/driver/workbench.mjs');
   const wanted = process.argv.slice(2);
   try {
     for (const [name, show] of Object.entries({ ...windows, ...panels })) {
