@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ImportedDesign } from '../../../src/interchange/import';
 import { fileOf, imported, reportOf } from './collected';
-import { importSheets, vDatastore, vHost, whole, type Rows } from './workbooks';
+import { importSheets, vDatastore, vHost, whole, workbook, type Rows } from './workbooks';
 
 /** Makes rows of `a,b / c,d`. */
 const rowsOf = (text: string): Rows => text.split(' / ').map((line) => line.split(','));
@@ -27,6 +27,48 @@ describe('a column with a word for memory among others', () => {
     const read = (): string => importRows(`Name,vCPU,${title} / A,2,8 / B,2,16`).text;
     if (isRead) expect(read()).toMatch(/memory += 16GB/);
     else expect(read).toThrow(/no column for the memory/);
+  });
+});
+
+describe('hosts with little memory and plain titles', () => {
+  const hosts = 'Name,Memory,CPU / X,64 GB,16 / Y,64 GB,16';
+  const guests = 'Name,Memory,CPU / A,8 GB,2 / B,4 GB,2 / C,4 GB,2';
+  const partlyPlaced = 'Name,Memory,CPU,Host / A,8 GB,2,X / B,4 GB,2, / C,4 GB,2,';
+  const unknown = (labels: string): string =>
+    `The rows of ${labels} count as virtual machines, but nothing says that they are not hosts. Call a file or sheet with hosts "Hosts", and end the names of the others in "VMs".`;
+  const againstName =
+    'The rows of hosts.csv count as virtual machines, although its name says hosts. If they are hosts, import them together with the list of virtual machines, and without columns such as VM or vCPU.';
+  const warningsOf = ({ report }: ImportedDesign): readonly string[] =>
+    report.flatMap(({ kind, text }) => (kind === 'missing' && text.startsWith('The rows of') ? text : []));
+
+  // prettier-ignore
+  it.each<readonly [files: Readonly<Record<string, string>>, vms: number, nodes: number, warnings: readonly string[]]>([
+    [{ 'hosts.csv': hosts, 'vms.csv': guests }, 3, 2, []],
+    [{ 'Hosts (1).csv': hosts, 'b.csv': guests }, 3, 2, []],
+    [{ '2026-03-01 hosts export.csv': hosts, 'b.csv': guests }, 3, 2, []],
+    [{ 'hosts.xlsx': hosts, 'guests.xlsx': guests }, 3, 2, []],
+    [{ 'a.csv': hosts.replace('Name', 'Host'), 'vms.csv': guests }, 3, 2, []],
+    [{ 'a.csv': hosts, 'b.csv': partlyPlaced }, 3, 2, []],
+    [{ 'a.csv': hosts, 'b.csv': guests }, 5, 0, [unknown('a.csv and b.csv')]],
+    [{ 'servers.csv': hosts, 'vms.csv': guests }, 5, 0, [unknown('servers.csv')]],
+    [{ 'Host 2.csv': hosts, 'vms.csv': guests }, 5, 0, [unknown('Host 2.csv')]],
+    [{ 'Large VMs.csv': hosts, 'Small VMs.csv': guests }, 5, 0, []],
+    [{ 'a.csv': hosts.replace('CPU', 'vCPU'), 'vms.csv': guests }, 5, 0, []],
+    [{ 'hosts.csv': hosts.replace('CPU', 'vCPU'), 'vms.csv': guests }, 5, 0, [againstName]],
+    [{ 'hosts.csv': hosts }, 2, 0, [againstName]],
+    [{ 'a.csv': guests }, 3, 0, []],
+  ])('%j gives %i virtual machines and %i nodes', (files, vms, nodes, warnings) => {
+    const result = imported(
+      Object.entries(files).map(([name, text]) =>
+        fileOf(name, name.endsWith('.xlsx') ? workbook({ Sheet1: rowsOf(text) }) : text.replaceAll(' / ', '\n')),
+      ),
+    );
+    expect([result.totals.vms, labelsOf(result, 'node').length, warningsOf(result)]).toEqual([vms, nodes, warnings]);
+  });
+
+  it('are named by their sheet in a workbook', () => {
+    const result = importSheets({ Sheet1: rowsOf(hosts), VMs: rowsOf(guests) });
+    expect(warningsOf(result)).toEqual([unknown('Sheet1 in export.xlsx')]);
   });
 });
 

@@ -337,9 +337,9 @@ export const listSigns = {
   hostMemory:
     /^(?:consumed)?host(?:mem|memory|ram|arbeitsspeicher|speicher)(?:usage|consumed)?$|^mem(?:oire|oria)?(?:d|de|del)?(?:hote|host)$/,
   hostState: /^(?:connected|disconnected|not ?responding|maintenance|verbunden|wartung|connecté|conectado)/i,
-  /** Names of sheets that can only mean hosts, unlike `Session hosts`. */
+  /** Names of sheets that can only mean hosts, unlike `Session hosts`. `Hosts (2)` is a copy, but `Host 2` can list the guests of one. */
   hostSheet:
-    /^(?:(?:old|current|physical|cluster|vmware|esxi?|hyperv|ahv|nutanix|proxmox|kvm|xen|vm)*(?:hosts?|nodes?|hypervisors?|esxi?)(?:list|info|inventory|ahv|esxi?|hyperv)*|physicalservers?|hardware)$/,
+    /^(?:\d{4,})?(?:(?:old|current|physical|cluster|vmware|esxi?|hyperv|ahv|nutanix|proxmox|kvm|xen|vm)*(?:hosts?|nodes?|hypervisors?|esxi?)(?:list|info|inventory|ahv|esxi?|hyperv)*|physicalservers?|hardware)(?:(?<=s|list|inventory)(?:\d|export|copy)+)?$/,
 } as const;
 
 export type TableKind = keyof typeof inventoryFields;

@@ -12,6 +12,7 @@ import {
   describeLackingColumn,
   hasMachineColumn,
   hasMemory,
+  inventoryToolOf,
   sheetLabel,
   sheetTitle,
   unreadColumns,
@@ -34,7 +35,7 @@ function withColumn(list: InventorySheet, field: string, column: Column): Invent
 
 /**
  * Returns the column in which a list of virtual machines has the names of another list. That is its column for the host, if it has most of these
- * names. If they can be those of hosts, it is any column that mostly consists of them.
+ * names. If they can be those of hosts, it is also a column that mostly consists of them. That for the host can have empty cells.
  */
 function columnNaming(list: InventorySheet, names: ReadonlySet<string>, mayBeHosts: boolean): Column | undefined {
   const found = (column: Column | undefined): readonly string[] =>
@@ -46,18 +47,31 @@ function columnNaming(list: InventorySheet, names: ReadonlySet<string>, mayBeHos
   // Two lists of the same virtual machines have each other's names, too.
   if (isFull(list.columns.get('name')?.[0])) return undefined;
   const hostColumns = list.columns.get('host') ?? [];
+  const withMostNames = hostColumns.find((column) => new Set(found(column)).size > names.size / 2);
+  if (withMostNames || !mayBeHosts) return withMostNames;
   return (
-    hostColumns.find((one) => new Set(found(one)).size > names.size / 2) ??
-    (mayBeHosts ? [...hostColumns, ...unreadColumns(list)].find(isFull) : undefined)
+    hostColumns.find((column) => found(column).length > textsOf(list, column).length / 2) ??
+    unreadColumns(list).find(isFull)
   );
 }
 
 function isClearlyVirtual(list: InventorySheet): boolean {
-  return hasMachineColumn(list) || describesGuests(list);
+  return list.isNamed || hasMachineColumn(list) || describesGuests(list);
+}
+
+/** Checks whether the name of a list says that it has hosts. The only table of a workbook also goes by the name of its file. */
+function isCalledHosts({ sheet }: InventorySheet, tables: readonly InventorySheet[]): boolean {
+  const sharesFile = tables.filter((table) => table.sheet.file === sheet.file).length > 1;
+  const names = sharesFile ? [sheet.name] : [sheet.name, sheet.file.replace(/\.\w+$/, '')];
+  return names.some((name) => listSigns.hostSheet.test(columnKey(sheetTitle({ name }))));
 }
 
 /** Returns why a list is one of hosts; undefined if it is not. `others`: the other lists that can be virtual machines. */
-function reasonForHosts(list: InventorySheet, others: readonly InventorySheet[]): string | undefined {
+function reasonForHosts(
+  list: InventorySheet,
+  others: readonly InventorySheet[],
+  hasHostsName: boolean,
+): string | undefined {
   const names = new Set(namesOf(list).map(nodeKey));
   const isVirtual = isClearlyVirtual(list);
   for (const other of others) {
@@ -68,11 +82,32 @@ function reasonForHosts(list: InventorySheet, others: readonly InventorySheet[])
   // Alone, physical servers are what is to become virtual machines.
   if (isVirtual || others.length === 0) return undefined;
   const sign = list.headers.find(({ key }) => listSigns.hostColumns.test(key));
-  const isCalledHosts = listSigns.hostSheet.test(columnKey(sheetTitle(list.sheet)));
   const isBesideMachines = others.some(isClearlyVirtual);
-  if (sign && (isCalledHosts || isBesideMachines)) return `it has the column ${sign.title}`;
+  if (sign && (hasHostsName || isBesideMachines)) return `it has the column ${sign.title}`;
   if (isBesideMachines && namesHosts(list)) return 'its rows are called hosts, and have their memory';
-  return isCalledHosts ? 'of its name' : undefined;
+  return hasHostsName ? 'of its name' : undefined;
+}
+
+/** Reports the lists that count as virtual machines without evidence, or against their name. With hosts among them, the capacity is wrong. */
+function reportPossibleHosts(tables: readonly InventorySheet[], report: ImportReport): void {
+  const lists = tables.filter(({ kind, sheet }) => kind === 'machines' && sheet.rows.length > 0);
+  for (const list of lists.filter(({ isNamed }) => !isNamed)) {
+    const label = sheetLabel(list.sheet);
+    const hasEvidence = isClearlyVirtual(list) || list.columns.has('host') || inventoryToolOf([list]) !== undefined;
+    if (!hasEvidence && lists.length > 1)
+      report.collect(
+        'missing',
+        label,
+        (labels) =>
+          `The rows of ${labels} count as virtual machines, but nothing says that they are not hosts. Call a file or sheet with hosts "Hosts", and end the names of the others in "VMs".`,
+      );
+    else if (isCalledHosts(list, tables) && !describesGuests(list))
+      report.add(
+        'missing',
+        label,
+        `The rows of ${label} count as virtual machines, although its name says hosts. If they are hosts, import them together with the list of virtual machines, and without columns such as VM or vCPU.`,
+      );
+  }
 }
 
 /** Gives a list without a known column for names the first unknown one that has a different word in each row. */
@@ -98,7 +133,7 @@ export function settleLists(tables: readonly InventorySheet[], report: ImportRep
     const hosts = withKind(table, 'hosts');
     if (!hosts.columns.has('name') || !hasMemory(hosts)) return table;
     const others = lists.filter((other) => other !== table);
-    const sign = reasonForHosts(table, others);
+    const sign = reasonForHosts(table, others, isCalledHosts(table, tables));
     if (sign === undefined && (isClearlyVirtual(table) || !couldHost(table, others))) return table;
     // Sizes alone can mislead, so that remark is shown without being asked for.
     report.add(
@@ -115,7 +150,7 @@ export function settleLists(tables: readonly InventorySheet[], report: ImportRep
       .map(nodeKey),
   );
   const hasNamedList = settled.some((one) => one.kind === 'machines' && namesOf(one).length > 0);
-  return settled.flatMap((table) => {
+  const readable = settled.flatMap((table) => {
     if (table.kind !== 'machines') return table;
     const host = table.columns.has('host') ? undefined : columnNaming(table, hostNames, true);
     const placed = host ? withColumn(table, 'host', host) : table;
@@ -130,4 +165,6 @@ export function settleLists(tables: readonly InventorySheet[], report: ImportRep
     report.add('left_out', list.sheet.name, lacking);
     return [];
   });
+  reportPossibleHosts(readable, report);
+  return readable;
 }
