@@ -126,6 +126,16 @@ export const arraysOf = memoize((cluster: Cluster): readonly StorageArray[] =>
   mirrorsOf(cluster).flatMap(({ arrays }) => arrays),
 );
 
+/** Without an arbiter only the preferred array serves alone. A list names it first, but `true` does not say in which place it is. */
+export function isPreferredArrayUnknown({ storage, arrays: [first], arbiter }: Mirror): boolean {
+  return arbiter === 'none' && storage.values.mirrored === true && first.place !== undefined;
+}
+
+/** Checks whether only one of two arrays that lose each other continues. Those of a virtual SAN without an arbiter both do. */
+export function hasOneWinner({ arbiter, isOnNodes }: Mirror): boolean {
+  return arbiter !== 'none' || !isOnNodes;
+}
+
 export function isOffAtStart({ place }: StorageArray): boolean {
   return place?.kind === 'node' && place.values.state === 'down';
 }

@@ -22,6 +22,7 @@ export const settingAttributes = [
   'looks_alive_poll_interval',
   'memory',
   'minimum',
+  'mirrored',
   'mode',
   'monitored',
   'mttr',
@@ -96,7 +97,13 @@ export function isRefusalCode(code: string): code is RefusalCode {
 }
 
 /** Why a mirror does not serve although one of its arrays runs. */
-const mirrorCauseCodes = ['no_arbiter', 'arbiter_lost', 'array_outdated', 'array_cut_off'] as const;
+const mirrorCauseCodes = [
+  'no_arbiter',
+  'no_preferred_array',
+  'arbiter_lost',
+  'array_outdated',
+  'array_cut_off',
+] as const;
 
 export type MirrorCauseCode = (typeof mirrorCauseCodes)[number];
 

@@ -288,12 +288,12 @@ export const assumptionRules = {
   },
   'mirror-arbitration': {
     section: 'Storage',
-    text: 'An array of a mirror serves if it is up to date, and reaches the other array or the arbiter. One that already serves alone needs neither. An array that is shut down hands over first. Without an arbiter, only the first array serves alone, or either node of a virtual SAN. After both were off, the storage serves once both are back, or the one that was off last and the arbiter. Vendors differ, and these are the worst of their rules.',
+    text: 'An array of a mirror serves if it is up to date, and reaches the other array or the arbiter. One that already serves alone needs neither. An array that is shut down hands over first. Without an arbiter, only the first array serves alone, or either node of a virtual SAN. With mirrored = true, the first array can be in either place, and the worse case counts. After both were off, the storage serves once both are back, or the one that was off last and the arbiter. Vendors differ, and these are the worst of their rules.',
     source: sources.mirrorFailures,
   },
   'mirror-race': {
     section: 'Storage',
-    text: 'If both arrays of a mirror reach the arbiter but not each other, either can win. The simulation takes the array that the side with quorum does not reach. A witness disk on the mirror goes with the array that wins.',
+    text: 'If the arrays of a mirror lose each other, either can win if both reach the arbiter, or if either can be the first. The simulation takes the array that the side with quorum does not reach. A witness disk on the mirror goes with the array that wins.',
     source: sources.mirrorFailures,
   },
   'mirror-tie': {

@@ -97,6 +97,29 @@ describe('arrays in two rooms', () => {
   });
 });
 
+describe('mirrored = true without an arbiter', () => {
+  const unordered = (witness?: string, more?: string): string =>
+    twoRooms('arbiter = none', witness, more).replace('[A, B]', 'true');
+  const majorityInA = 'node A2 { site = A  memory = 64GB }';
+  const split = '0s disconnect site B from site A';
+
+  // prettier-ignore
+  it.each([
+    ['the array in A fails', unordered(), '0s fail array SAN in A', 'down', 'down waiting'],
+    ['the array in B fails', unordered(), '0s fail array SAN in B', 'down', 'waiting down'],
+    ['site B fails', unordered(), '0s fail site B', 'down', 'waiting down'],
+    ['the other array is forced', unordered(), '0s fail array SAN in B; 1h force failover of SAN to A', 'interrupted', 'serving_alone down'],
+    ['an array is shut down', unordered(), '0s shutdown array SAN in A', 'none', 'down serving_alone'],
+    ['the rooms separate', unordered(undefined, majorityInA), split, 'down', 'outdated serving_alone'],
+    ['they separate with a witness disk', unordered('Quorum'), split, 'interrupted', 'outdated serving_alone'],
+  ])('%s, whichever node is declared first', (_, design, actions, outcome, states) => {
+    for (const text of [design, design.replace(/(node A1 .*\n)(node B1 .*\n)/, '$2$1')]) {
+      const result = run(text, actions);
+      expect([outcomeOf(result), statesOf(result, 'SAN in A', 'SAN in B')]).toEqual([outcome, states]);
+    }
+  });
+});
+
 describe('a virtual SAN', () => {
   // prettier-ignore
   it.each([

@@ -81,6 +81,8 @@ const clauses: Readonly<Record<CauseCode, (clause: Clause) => string>> = {
     `${withVerb(elements, 'is', 'are')} in the lost site ${formatSome(names)}${line}`,
   storage_paths: ({ names, line }) => `no remaining node has a path to ${formatAnyOf(names)}${line}`,
   no_arbiter: ({ names, line }) => `${formatSome(names)} may not serve alone without an arbiter${line}`,
+  no_preferred_array: ({ names, line }) =>
+    `${formatSome(names)} may not serve alone without an arbiter, unless a list in mirrored${line} names it first`,
   arbiter_lost: ({ names, line }) =>
     `${withVerb(names, 'reaches', 'reach')} neither the other array nor the arbiter${line}`,
   array_outdated: ({ names, line }) => `only ${withVerb(names, 'is', 'are')} left, and not up to date${line}`,

@@ -2,7 +2,7 @@
 import { losesSwitches } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { FaultKind } from '../../model/kinds';
-import { mirrorsOf, type Mirror } from '../../model/mirrors';
+import { isPreferredArrayUnknown, mirrorsOf, type Mirror } from '../../model/mirrors';
 import { failsWith } from '../../model/needs/failures';
 import { siteOfArbiter } from '../../model/needs/storage';
 import { possibleFaults, type Fault } from './faults';
@@ -31,11 +31,12 @@ function setsThatMayStop(cluster: Cluster, mirror: Mirror, faults: readonly Faul
   const takingSecond = faults.filter((fault) => failsWith(cluster, fault).arrays.includes(second));
   const takingArbiter = faults.filter((fault) => takesArbiter(cluster, mirror, fault));
   const separating = faults.filter((fault) => isLinkOf(fault, first.site) && isLinkOf(fault, second.site));
-  const needsFirst = mirror.arbiter === 'none' && !mirror.isOnNodes;
+  const needsPreferred = mirror.arbiter === 'none' && !mirror.isOnNodes;
+  const takingPreferred = isPreferredArrayUnknown(mirror) ? [...takingFirst, ...takingSecond] : takingFirst;
   const together = (some: readonly Fault[], others: readonly Fault[]): readonly (readonly Fault[])[] =>
     some.flatMap((fault) => others.map((other) => (fault === other ? [fault] : [fault, other])));
   return [
-    ...[...separating, ...(needsFirst ? takingFirst : [])].map((fault) => [fault]),
+    ...[...separating, ...(needsPreferred ? takingPreferred : [])].map((fault) => [fault]),
     ...together(takingFirst, takingSecond),
     ...together([...takingFirst, ...takingSecond], takingArbiter),
   ];

@@ -1,6 +1,6 @@
 /** The settings behind a loss of quorum or storage, and behind processors that do not match. */
 import type { Storage } from '../../model/elements';
-import { describeArray } from '../../model/mirrors';
+import { describeArray, isPreferredArrayUnknown } from '../../model/mirrors';
 import { resiliencyNames } from '../../model/pools';
 import { processorDifference } from '../../model/processors';
 import { siteOf } from '../../model/sites';
@@ -36,6 +36,8 @@ function stoppedMirrorCause(engine: Engine, storage: Storage | undefined): Cause
   const name = describeArray(left.array);
   const element = { kind: storage.kind, name: storage.name };
   if (!left.isCurrent) return { code: 'array_outdated', name, setting: { ...element, attribute: 'repair_time' } };
+  if (isPreferredArrayUnknown(run.mirror))
+    return { code: 'no_preferred_array', name, setting: { ...element, attribute: 'mirrored' } };
   const code = run.mirror.arbiter === 'none' ? 'no_arbiter' : 'arbiter_lost';
   return { code, name, setting: { ...element, attribute: 'arbiter' } };
 }

@@ -1,6 +1,14 @@
 /** Decides which arrays of a mirror serve. The rules follow the worst of the vendors (rule `mirror-arbitration`). */
+import { hasOneWinner, isPreferredArrayUnknown } from '../../model/mirrors';
 import { quorumSetup } from '../../model/quorum';
-import { areArraysInContact, isArrayRunning, nodeOfArray, reachesArbiter, reachesArray } from '../questions/mirrors';
+import {
+  areArraysInContact,
+  isArrayRunning,
+  nodeOfArray,
+  partnerOf,
+  reachesArbiter,
+  reachesArray,
+} from '../questions/mirrors';
 import { inContact } from '../questions/networks';
 import { membersUp } from '../questions/nodes';
 import { arbitrate, divideIntoSides, witnessOwner, type PartitionSide } from '../questions/quorum';
@@ -11,9 +19,12 @@ import type { ArrayRun, MirrorRun } from '../state/infrastructure';
 function mayServeAlone(engine: Engine, run: MirrorRun, array: ArrayRun): boolean {
   const isOnlyCopy = run.arrays.every((other) => other === array || !other.isCurrent);
   if ((array.isServing && isOnlyCopy) || reachesArbiter(engine, run, array)) return true;
+  const { mirror } = run;
   // An array that was off cannot know what the other has done meanwhile.
-  const { arbiter, isOnNodes } = run.mirror;
-  return arbiter === 'none' && array.isServing && (isOnNodes || array.array.isFirst);
+  if (mirror.arbiter !== 'none' || !array.isServing) return false;
+  // The worse case counts: an array that has failed was the preferred one. Of two that run, either can be.
+  if (isPreferredArrayUnknown(mirror)) return isArrayRunning(engine, partnerOf(run, array));
+  return mirror.isOnNodes || array.array.isFirst;
 }
 
 /** Returns the nodes that would keep quorum if only one array served. A witness disk on the mirror goes with that array. */
@@ -39,16 +50,16 @@ function inOrderOfTie(engine: Engine, arrays: readonly ArrayRun[]): readonly Arr
 }
 
 /**
- * Chooses between two arrays that are cut off from each other and may both serve. With an arbiter either can win, so the
- * one wins that the cluster does not reach (rule `mirror-race`). Without one both serve, and only the writes on the side of
- * the cluster are kept. A tie between two nodes is noted, so that verdicts try the other winner (rule `mirror-tie`).
+ * Chooses between two arrays that are cut off from each other and may both serve. If either can win, the one wins that
+ * the cluster does not reach (rule `mirror-race`). If both continue, only the writes on the side of the cluster are
+ * kept. A tie between two nodes is noted, so that verdicts try the other winner (rule `mirror-tie`).
  */
 function winnerOfSplit(engine: Engine, run: MirrorRun): ArrayRun | undefined {
   const candidates = inOrderOfTie(engine, run.arrays);
   const servesCluster = (array: ArrayRun): boolean =>
     sideWithQuorum(engine, run, array)?.some((node) => reachesArray(engine, node, array)) === true;
-  const hasArbiter = run.mirror.arbiter !== 'none';
-  const [favored, second] = candidates.filter((array) => servesCluster(array) !== hasArbiter);
+  const isRace = hasOneWinner(run.mirror);
+  const [favored, second] = candidates.filter((array) => servesCluster(array) !== isRace);
   if (favored && !second) return favored;
   const [node, rival] = candidates.map((array) => nodeOfArray(engine, array));
   noteChoice(engine, 'mirror-tie', node, quorumSetup(engine.cluster).witness === undefined ? undefined : rival);

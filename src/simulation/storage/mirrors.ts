@@ -1,6 +1,6 @@
 /** Mirrored storages: an array takes over, catches up or is forced, and the storage fails if none serves. */
 import { formatDuration } from '../../model/duration';
-import { describeArray } from '../../model/mirrors';
+import { describeArray, hasOneWinner } from '../../model/mirrors';
 import { subjectOf, type ArrayState, type TraceDetails } from '../../run/trace';
 import { capitalised } from '../../util/text';
 import { areArraysInContact, canNodesAgree, isArrayRunning, partnerOf, stateOfArray } from '../questions/mirrors';
@@ -65,13 +65,14 @@ function endTakeover(run: MirrorRun): void {
 
 /** Holds I/O while one array takes over. The nodes keep their paths, so the wait never times out. */
 function takeOver(engine: Engine, run: MirrorRun, winner: ArrayRun, isSplit: boolean, cause: number): number {
-  const { storage, arbiter } = run.mirror;
+  const { storage } = run.mirror;
   const duration_ms = storage.values.takeover_time;
-  const bothServe = isSplit && arbiter === 'none' && !canNodesAgree(engine, run);
+  const isRace = isSplit && hasOneWinner(run.mirror);
+  const bothServe = isSplit && !isRace && !canNodesAgree(engine, run);
   const text = bothServe
     ? `Both arrays of ${storage.name} serve without reaching each other, so data may be lost`
     : `${nameOf(winner)} takes over: I/O waits for ${formatDuration(duration_ms)}`;
-  const rule = isSplit && arbiter !== 'none' ? 'mirror-race' : 'mirror-access';
+  const rule = isRace ? 'mirror-race' : 'mirror-access';
   const details = {
     ...ruleDetails[rule],
     duration_ms,

@@ -52,6 +52,7 @@ const treatments: Readonly<Record<SettingAttribute, RemedyKind | typeof fact>> =
   looks_alive_poll_interval: usualHealthChecks,
   memory: anotherNode,
   minimum: fact,
+  mirrored: arbitersElsewhere,
   mode: fasterReplicas,
   monitored: fixesOfFindings,
   mttr: fasterRecovery,

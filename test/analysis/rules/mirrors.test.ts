@@ -13,6 +13,7 @@ import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf, editedDesign } from '../../support/design';
 import { answersOf } from '../../support/questions';
 import { remediesOfScenario } from '../../support/remedies';
+import { verdictsOn } from '../laws/verdicts';
 
 const mirror = 'mirrored = [East, West]';
 
@@ -51,6 +52,7 @@ it.each([
   ['WEB', withWitnessDisk(`${mirror}  arbiter = East`), 'at 0s fail site East', 'the cluster has lost quorum: its witness is unavailable, and the array of SAN in West reaches neither the other array nor the arbiter', 'witness,arbiter'],
   ['WEB', rooms(`${mirror}  arbiter = none`), 'at 0s fail array SAN', 'disk CSV is unavailable: the array of SAN in West may not serve alone without an arbiter', 'arbiter'],
   ['WEB', rooms('mirrored = true  site = East  arbiter = none'), 'at 0s fail array SAN', 'disk CSV is unavailable: the second array of SAN may not serve alone without an arbiter', 'arbiter'],
+  ['WEB', rooms('mirrored = true  arbiter = none'), 'at 0s fail array SAN in West', 'disk CSV is unavailable: the array of SAN in East may not serve alone without an arbiter, unless a list in mirrored names it first', 'mirrored'],
   ['WEB', rooms(mirror), 'at 0s fail array SAN  at 1m repair array SAN  at 2m fail array SAN in West', 'disk CSV is unavailable: only the array of SAN in East is left, and not up to date', 'repair_time'],
   ['WEB', rooms(mirror), splitLink, 'disk CSV is unavailable: the nodes with quorum do not reach the array of SAN in West, which serves alone', 'witness'],
   ['Files', rooms(mirror), splitLink, 'disk Data is unavailable: the nodes with quorum do not reach the array of SAN in West, which serves alone', 'witness'],
@@ -113,6 +115,25 @@ it.each([
   ['Mirror SAN to a second array in West', 'site = East', 'at 0s fail site East'],
 ])('the first remedy is "%s"', (title, storage, steps) => {
   expect(remediesOfScenario(`${rooms(storage)}scenario S { ${steps} }`)[0]?.title).toBe(title);
+});
+
+// prettier-ignore
+it.each([
+  ['true', true, 'not tested, not tested'],
+  ['[East, West]', true, 'not tested, survived'],
+  ['true', false, 'fatal, fatal'],
+  ['[East, West]', false, 'fatal, survived'],
+  ['[West, East]', false, 'survived, fatal'],
+])('mirrored = %s, no arbiter, unknown files: %s. The loss of the array in East, West is %s', (places, lacksFiles, expected) => {
+  const text = rooms(`mirrored = ${places}  arbiter = none`);
+  const withoutFiles = `${text.replaceAll(/^group .*/gm, '')}virtual_machine V { host = E  memory = 2GB }`;
+  const { failures } = verdictsOn(lacksFiles ? withoutFiles : text, { kinds: ['array'] });
+  const states = ['East', 'West'].map((site) => {
+    const verdict = failures.get(`array SAN in ${site}`);
+    if (verdict?.isFatal) return 'fatal';
+    return verdict?.notTested.length === 0 ? 'survived' : 'not tested';
+  });
+  expect(states.join(', ')).toBe(expected);
 });
 
 describe('the question about the arbiter', () => {

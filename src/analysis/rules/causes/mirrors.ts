@@ -41,6 +41,11 @@ function possibleCausesAt(design: Design, { mirror, cause }: StoppedMirror): rea
         { element: mirror.storage, attribute: 'arbiter', message },
         arbiterInThirdPlace(design, mirror),
       );
+    case 'no_preferred_array':
+      return withCorrection(
+        { element: mirror.storage, attribute: 'mirrored', message },
+        arbiterInThirdPlace(design, mirror),
+      );
     case 'array_outdated':
       return [{ element: mirror.storage, attribute: 'repair_time', message }];
     case 'array_cut_off':

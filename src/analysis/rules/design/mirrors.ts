@@ -38,6 +38,8 @@ export function isLostWithArbiter(cluster: Cluster, { kind, key }: Fault, loss: 
 
 const adviceByCause: Readonly<Record<MirrorCauseCode, (storage: string) => string>> = {
   no_arbiter: (storage) => `Give ${storage} an arbiter in a third place.`,
+  no_preferred_array: (storage) =>
+    `Give ${storage} an arbiter in a third place. Or name the place of its preferred array first, as in mirrored = [A, B].`,
   arbiter_lost: (storage) => `Put the arbiter of ${storage} where this failure does not affect it.`,
   array_outdated: (storage) => `${storage} only survives this once both arrays are up to date.`,
   array_cut_off: (storage) =>
