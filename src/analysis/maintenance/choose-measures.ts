@@ -19,7 +19,7 @@ import { arraysThatHandOver, equipmentOf, nodesIn, type WorkElement } from './wo
 
 /** What a trial leaves unsolved, the gravest first. */
 function harmOf({ measures, losesData, down, lostNodes, interruptions }: Trial): readonly number[] {
-  return [Number(losesData), Number(measures.stopsCluster), down.length, lostNodes, interruptions];
+  return [Number(losesData), Number(measures.stopsCluster), down.length, lostNodes.length, interruptions];
 }
 
 /** Without any node, everything stops. */
@@ -54,7 +54,7 @@ function measuresBesideMemory(cluster: Cluster, run: PlanRun, element: WorkEleme
     return withQuorum(cluster, probe, { ...measures, switchovers: switchoversFor(cluster, run.state, measures) });
   };
   let best = tryWith([]);
-  for (const more of nodesToTry(cluster, element, others)) {
+  for (const more of nodesToTry(cluster, element, others, best.lostNodes)) {
     if (harmOf(best).every((figure) => figure === 0)) break;
     const trial = tryWith(more);
     if (largestFirstBy(harmOf)(best, trial) < 0) best = trial;

@@ -38,23 +38,29 @@ function nodesThatLose(
 }
 
 /**
- * Returns the sets of nodes that may be worth shutting down too, the smallest first: those that lose one network or storage,
- * those that lose the most, and each node of a virtual SAN, which could otherwise split. A run shows which losses matter. Each set leaves one of the nodes.
+ * Returns the sets of nodes that may be worth shutting down too, the smallest first: those that would drop out of the cluster,
+ * those that lose one network or storage, those that lose the most, and each node of a virtual SAN, which could otherwise split.
+ * A run shows which losses matter. Each set leaves one of the nodes.
  */
 export function nodesToTry(
   cluster: Cluster,
   element: WorkElement,
   others: readonly ClusterNode[],
+  droppingOut: readonly string[],
 ): readonly (readonly LeavingNode[])[] {
   const losing = nodesThatLose(cluster, element, others);
   const lost = distinct(losing.flatMap(({ loses }) => loses.map(subjectKey)));
   const counts = distinct(losing.map(({ loses }) => loses.length));
+  const dropping = others
+    .filter(({ name }) => droppingOut.includes(name))
+    .map((node) => losing.find((leaving) => leaving.node === node) ?? { node, loses: [] });
   const sets = [
+    dropping,
     ...lost.map((key) => losing.filter(({ loses }) => loses.some((loss) => subjectKey(loss) === key))),
     ...counts.map((count) => losing.filter(({ loses }) => loses.length >= count)),
     ...losing.filter(({ node }) => arraysOf(cluster).some(({ place }) => place === node)).map((own) => [own]),
   ];
   return unique(sets, (set) => set.map(({ node }) => node.key))
-    .filter(({ length }) => length < others.length)
+    .filter(({ length }) => length > 0 && length < others.length)
     .toSorted((left, right) => left.length - right.length);
 }

@@ -24,8 +24,8 @@ export interface Trial {
   /** Whether the cluster stops without an order, or refuses a change of its quorum. */
   readonly losesQuorum: boolean;
   readonly losesData: boolean;
-  /** The nodes that drop out of the cluster without being shut down. */
-  readonly lostNodes: number;
+  /** The names of the nodes that drop out of the cluster without being shut down. */
+  readonly lostNodes: readonly string[];
   /** What is down without having been stopped. */
   readonly down: readonly Stop[];
   /** The outages that end by themselves. */
@@ -74,7 +74,7 @@ export function tryMeasures(cluster: Cluster, run: PlanRun, measures: Measures, 
     drained,
     losesQuorum: events.some((event) => isClusterStop(event) || (event.kind === 'quorum' && event.code === 'refused')),
     losesData: dataLossIn({ events }).length > 0,
-    lostNodes: events.filter(({ code }) => code === 'removed').length,
+    lostNodes: events.filter(({ code }) => code === 'removed').map(({ subject }) => subject.name),
     down: unique(
       lasting.filter(({ target }) => !stopped.has(target)),
       ({ target }) => subjectKey(target),

@@ -125,10 +125,11 @@ function cannotStartAgain(cluster: Cluster, { updates }: MaintenanceRun): boolea
   return needsItself && updates.some(({ measures }) => measures.stops.length > 0);
 }
 
-/** Returns undefined if the design has a service that does not run even without any work. */
+/** Returns undefined if the cluster or one of its services does not run even without any work. */
 export function plannedWorkViolations(cluster: Cluster, element: WorkElement): readonly string[] | undefined {
   const simulator = new FailureSimulator(cluster);
-  if (simulator.atRest.lost.length > 0) return undefined;
+  const isRunning = endState(simulator.atRest.run).get('cluster', cluster.name, 'state') === 'running';
+  if (!isRunning || simulator.atRest.lost.length > 0) return undefined;
   const request = { of: [element.text], order: undefined, update_ms: work_ms };
   return runToEnd(simulateMaintenance(cluster, request, simulator)).flatMap((plan) => {
     const violations = violationsOf(simulator, element, plan);

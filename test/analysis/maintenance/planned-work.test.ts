@@ -172,6 +172,15 @@ it('drains the node that a switch cuts off, although all nodes lose something wi
   expect([actionsOf(plan, 'shutdown node'), plan.interrupted]).toEqual(['shutdown node N1', []]);
 });
 
+it('drains only the node that would drop out of the cluster, although another loses the same network', () => {
+  const adapters = (heartbeat: string, lan: string): string =>
+    `adapter H { switch = ${heartbeat}  networks = [Heartbeat] }  adapter L { switch = SW2  networks = [${lan}] }`;
+  const design = `cluster C { version = "2022" }
+    switch SW1 { uplinks = [SW2] }\nswitch SW2\nnetwork LAN\nnetwork Far\nnetwork Heartbeat { role = cluster }
+    node N1 { ${adapters('SW2', 'LAN')} }\nnode N2 { ${adapters('SW1', 'Far')} }\nnode N3 { ${adapters('SW1', 'LAN')} }`;
+  expect(actionsOf(planFor(design, 'switch SW1'), 'shutdown node')).toBe('shutdown node N2');
+});
+
 it('shuts one node of a virtual SAN down before the switch between both, so that it does not split', () => {
   const design = `cluster C { version = "2022"  quorum { witness = "cloudaccount" } }
     switch SW\nnetwork LAN\ndefaults { node { memory = 64GB  adapter A { switch = SW  networks = [LAN] } } }
@@ -179,7 +188,7 @@ it('shuts one node of a virtual SAN down before the switch between both, so that
     disk V1 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\V1" }
     ${machine('M', 'N1', 8)}`;
   const plan = planFor(design, 'switch SW');
-  expect([actionsOf(plan, 'shutdown node'), plan.dataAtRisk]).toEqual(['shutdown node N1', []]);
+  expect([actionsOf(plan, 'shutdown node'), plan.dataAtRisk]).toEqual(['shutdown node N2', []]);
 });
 
 it('resumes a paused node to take its roles back, and pauses it again', () => {
