@@ -35,7 +35,7 @@ function groupsLeftBehind(engine: Engine, volume: DiskPart): readonly GroupRun[]
     const site = siteOf(engine.cluster, node);
     if (site === undefined || site === sourceSites.get(volume.key)) return [];
     return [...groups].filter((group) => {
-      if (!group.part.parts.some((part) => part.sharedDisks(engine.cluster).includes(volume))) return false;
+      if (!group.part.sharedDisks(engine.cluster).includes(volume)) return false;
       const follows = sharedDisksOf(engine, group).every(({ key }) => sourceSites.get(key) !== site);
       return follows && !group.move && !group.live && !group.queued && canMoveLive(engine, group);
     });

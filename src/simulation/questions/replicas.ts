@@ -131,11 +131,12 @@ export function awaitsReplica(engine: Engine, group: GroupRun): boolean {
 }
 
 /** Checks whether writes wait: a synchronous replica is out of contact, and only a primary with quorum continues without it. */
-export function holdsWrites(engine: Engine, { replicas }: ReplicaSet, primaryNodes: readonly NodeRun[]): boolean {
+export function holdsWrites(engine: Engine, { replicas }: ReplicaSet, primaryNodes: () => readonly NodeRun[]): boolean {
   const primary = replicas.find(({ state }) => state === 'primary');
   const isAwaited = (replica: ReplicaRun): boolean =>
     replica !== primary && replica.contactLost_ms !== undefined && !mayLackData(primary, replica);
-  return replicas.some(isAwaited) && primaryNodes.length > 0 && !primaryNodes.some((node) => keepsQuorum(engine, node));
+  const nodes = replicas.some(isAwaited) ? primaryNodes() : [];
+  return nodes.length > 0 && !nodes.some((node) => keepsQuorum(engine, node));
 }
 
 /** Checks whether I/O can be waiting for other nodes: redirected I/O, or the writes to a replica. */

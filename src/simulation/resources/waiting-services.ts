@@ -86,7 +86,7 @@ export class WaitingServices {
   ) {
     this.#holds = currentHolds(host);
     const sets = [...host.infrastructure.replicatedDisks.values()];
-    const held = sets.filter((set) => holdsWrites(host, set, nodesOfCopy(host, set, set.source)));
+    const held = sets.filter((set) => holdsWrites(host, set, () => nodesOfCopy(host, set, set.source)));
     this.#heldWrites = new Set(held.map(({ disk }) => disk.key));
     // What has its files on the share of a waiting service waits too.
     const hasShares = host.structure.infrastructure.shareHosts.length > 0;
@@ -195,7 +195,7 @@ export class WaitingServices {
   #addAvailabilityGroups(engine: Engine): void {
     for (const set of engine.infrastructure.availabilityGroups.values()) {
       const { owner, state, subject } = engine.groups.of(set.group);
-      if (!owner || state !== 'online' || !holdsWrites(engine, set, [owner])) continue;
+      if (!owner || state !== 'online' || !holdsWrites(engine, set, () => [owner])) continue;
       for (const { kind, name } of [subject, set.subject])
         this.#add(subjectOf(kind, name), { disk: undefined, isLost: false });
     }
