@@ -1,11 +1,14 @@
 /** Moves roles that cannot move live. A saved state cannot be restored on other processors, so such a move is a restart. */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
+import { allGroups } from '../../model/guest-clusters';
+import { ownProviders } from '../../model/needs/storage';
+import { machinesOf } from '../../model/owners';
 import { nameInSlot } from '../../run/input';
 import { runsMachines, tryMove } from './moves';
-import { perform, waitForGroups, type PlanRun } from './plan-run';
+import { perform, type PlanRun } from './plan-run';
 import type { HostUpdate } from './step';
-import { startActionsOf, stopTogether } from './stop-and-start';
+import { startActionsOf, stopTogether, waitForStart } from './stop-and-start';
 
 /** Without a target, the cluster selects one. */
 export function needsRestartToMove(run: PlanRun, group: Group, target?: ClusterNode): boolean {
@@ -13,14 +16,25 @@ export function needsRestartToMove(run: PlanRun, group: Group, target?: ClusterN
   return to !== undefined && runsMachines(run, group) && !run.canRestoreOn(group, to);
 }
 
-/** Moves a role by a quick migration, or else shuts it down, moves it and starts it. */
+/** Checks whether other roles or virtual machines have their files on a share of this role. */
+function servesFiles(cluster: Cluster, group: Group): boolean {
+  const own = new Set<unknown>([group, ...machinesOf(group)]);
+  const users = [...allGroups(cluster), ...cluster.virtualMachines.all].filter((user) => !own.has(user));
+  return users.some((user) => ownProviders(cluster, user).some((provider) => own.has(provider)));
+}
+
+/** Moves a role by a quick migration, or else shuts it down, moves it and starts it. No role is restarted under the files of others. */
 export function tryOfflineMove(cluster: Cluster, run: PlanRun, group: Group, target?: ClusterNode): boolean {
   if (!needsRestartToMove(run, group, target)) return tryMove(run, group, ['quick'], target);
+  if (servesFiles(cluster, group)) return false;
   const to = run.targetOfMove(group, target?.name);
   stopTogether(run, [group]);
   const hasMoved = tryMove(run, group, ['quick'], to);
   perform(run, startActionsOf(cluster, group));
-  waitForGroups(run, [group]);
+  // The next role may be the only other one with the same service.
+  waitForStart(run, [group]);
+  const workloads = machinesOf(group).flatMap((machine) => machine.workloads);
+  run.wait(() => workloads.every(({ name }) => run.state.get('workload', name, 'state') !== 'starting'));
   return hasMoved;
 }
 

@@ -82,10 +82,9 @@ export interface RefusedDrain {
   readonly text: string;
 }
 
-/** What was stopped together, and the actions that start it again. */
+/** What was stopped together. */
 export interface StoppedTogether {
   readonly targets: readonly StopTarget[];
-  readonly startActions: readonly string[];
   /** The name of the node that each role of the design was on before anything was stopped. */
   readonly owners: ReadonlyMap<Group, string>;
 }

@@ -3,7 +3,7 @@ import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { Group, VirtualMachine } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
-import { providersBehind } from '../../model/needs/storage';
+import { ownProviders } from '../../model/needs/storage';
 import { machinesOf, shouldStart } from '../../model/owners';
 import type { ClusterState } from '../../run/state';
 import { distinct } from '../../util/arrays';
@@ -11,7 +11,7 @@ import { freeMemoryForWaiting, restorePlacementFor, rolesToMoveBack, type RoleOn
 import type { Measures, Stop, StopTarget } from './measures';
 import { isMachineOnline, ownerOf, perform, waitForGroups, type PlanRun } from './plan-run';
 import type { GroupMove, StoppedTogether } from './step';
-import { inStopOrder } from './stop-order';
+import { controllerTargets, inStopOrder } from './stop-order';
 
 function groupsAmong(targets: readonly StopTarget[]): readonly Group[] {
   return targets.filter((target) => target.kind === 'group');
@@ -62,7 +62,7 @@ export function stopInOrder(cluster: Cluster, run: PlanRun, stops: readonly Stop
   const owners = new Map(allGroups(cluster).map((group) => [group, ownerOf(run.state, group)]));
   return inStopOrder(cluster, targets).map((together) => {
     stopTogether(run, together);
-    return { owners, targets: together, startActions: together.flatMap((target) => startActionsOf(cluster, target)) };
+    return { owners, targets: together };
   });
 }
 
@@ -78,7 +78,7 @@ function returnToOwners(run: PlanRun, owners: readonly RoleOnNode[]): void {
 
 /** A paused node takes and starts no role. One that the design has as paused is resumed for the start only. */
 function startOnOwners(cluster: Cluster, run: PlanRun, { isPlainDrain }: Measures, together: StoppedTogether): void {
-  const { targets, startActions } = together;
+  const { targets } = together;
   const owners = groupsAmong(targets).map((group) => [group, together.owners.get(group) ?? ''] as const);
   const movingBack = isPlainDrain ? [] : rolesToMoveBack(cluster, run, together);
   const nodes = distinct([...owners, ...movingBack].flatMap(([group, owner]) => [owner, ownerOf(run.state, group)]));
@@ -89,21 +89,37 @@ function startOnOwners(cluster: Cluster, run: PlanRun, { isPlainDrain }: Measure
   );
   if (movingBack.length > 0) restorePlacementFor(cluster, run, together);
   returnToOwners(run, owners);
-  perform(run, [...startActions, ...paused.map((node) => `pause node ${node}`)]);
+  const starts = targets.flatMap((target) => startActionsOf(cluster, target));
+  perform(run, [...starts, ...paused.map((node) => `pause node ${node}`)]);
 }
 
 /**
- * Divides what was stopped into what starts as soon as its nodes have booted, and the rest. The former is not clustered and uses no
- * disk of the cluster. The nodes may need it as their domain controller.
+ * Divides what was stopped into what starts as soon as the nodes have booted, and the rest. The former is not clustered, has only
+ * local files, and does not have to wait for a domain controller. The nodes may need it as theirs.
  */
 export function divideStarts(
   cluster: Cluster,
   stopped: readonly StoppedTogether[],
 ): Readonly<Record<'withNodes' | 'withCluster', readonly StoppedTogether[]>> {
-  const needsCluster = (target: StopTarget): boolean =>
-    target.kind === 'group' || [...providersBehind(cluster, target)].some(({ kind }) => kind === 'disk');
-  const first = stopped.findLastIndex(({ targets }) => targets.some(needsCluster)) + 1;
-  return { withNodes: stopped.slice(first), withCluster: stopped.slice(0, first) };
+  const isLocal = (target: StopTarget): boolean =>
+    target.kind !== 'group' && ownProviders(cluster, target).length === 0;
+  const controllers = controllerTargets(cluster);
+  const lacksController = stopped.some(({ targets }) =>
+    targets.some((target) => controllers.includes(target) && !isLocal(target)),
+  );
+  const isEarly = (target: StopTarget): boolean =>
+    isLocal(target) && (controllers.includes(target) || !lacksController);
+  const only = (isChosen: (target: StopTarget) => boolean): readonly StoppedTogether[] =>
+    stopped
+      .map(({ owners, targets }) => ({ owners, targets: targets.filter(isChosen) }))
+      .filter(({ targets }) => targets.length > 0);
+  return { withNodes: only(isEarly), withCluster: only((target) => !isEarly(target)) };
+}
+
+/** Waits until the roles are online, and their guests have booted. */
+export function waitForStart(run: PlanRun, targets: readonly StopTarget[]): void {
+  waitForGroups(run, groupsAmong(targets));
+  run.wait(() => machinesIn(targets).every((machine) => stateOfMachine(run.state, machine) !== 'starting'));
 }
 
 /** Starts what was stopped, in reverse order, and waits. Returns the groups that have had to move for that. */
@@ -122,8 +138,7 @@ export function startInOrder(
     if (!groupsAmong(targets).every((group) => run.isClusterOfGroupRunning(group))) continue;
     startOnOwners(cluster, run, measures, together);
     freeMemoryForWaiting(run);
-    waitForGroups(run, groupsAmong(targets));
-    run.wait(() => machinesIn(targets).every((machine) => stateOfMachine(state, machine) !== 'starting'));
+    waitForStart(run, targets);
   }
   return groups
     .map((group) => ({ group: group.name, to: ownerOf(state, group) }))

@@ -42,9 +42,7 @@ export function inStopOrder(cluster: Cluster, targets: readonly StopTarget[]): r
   };
   for (const target of targets) stopNoEarlier(target, 0, []);
   const afterAll = positions.size;
-  // Those that are not clustered stop after the others, so that they can start before the cluster.
-  for (const controller of controllerTargets(cluster))
-    stopNoEarlier(controller, controller.kind === 'group' ? afterAll : 2 * afterAll + 1, []);
+  for (const controller of controllerTargets(cluster)) stopNoEarlier(controller, afterAll, []);
   const sets = groupBy(targets, (target) => positions.get(target) ?? 0);
   return [...sets].toSorted(([left], [right]) => left - right).map(([, together]) => together);
 }

@@ -70,7 +70,7 @@ function groupsOn({ groups }: Cluster, { state }: PlanRun, hosts: readonly Clust
 
 /**
  * A drain saves virtual machines of low priority, and leaves those behind that cannot move live. If the plan names the targets of
- * its moves, nothing is left to the drain.
+ * its moves, no live migration is left to the drain.
  */
 function moveAheadOfDrain(
   cluster: Cluster,

@@ -231,11 +231,16 @@ function powerQuestions(context: StepContext, batch: Batch, isFirst: boolean): r
   return confirmations([paragraph(wait, `${text}. Answer when everything has started.`)], 'on');
 }
 
-/** What starts later may need the guests before it, such as a domain controller. The hosts do not see when it serves. */
+/** Checks whether a batch can need the guests that have started before it, such as a domain controller. */
+function waitsForGuests(batch: Batch): boolean {
+  return isStart(batch) || batch.form === 'start cluster' || batch.form === 'stop virtual_machine';
+}
+
+/** The hosts do not see when a guest serves. */
 function bootQuestions(batches: readonly Batch[], index: number): readonly string[] {
   const [batch, next] = batches.slice(index);
   const time_ms = batch?.actions[0]?.time_ms;
-  if (!batch || !next || !isStart(batch) || !isStart(next) || next.actions[0]?.time_ms === time_ms) return [];
+  if (!batch || !next || !isStart(batch) || !waitsForGuests(next) || next.actions[0]?.time_ms === time_ms) return [];
   const started = batches.flatMap(({ actions }) => actions).filter((action) => action.time_ms === time_ms);
   return confirmations([`Wait until this has started and serves: ${started.map(subjectOf).join(', ')}.`], 'up');
 }
@@ -287,9 +292,9 @@ function bringBackCommands(context: StepContext, batches: readonly Batch[]): rea
   const commands = batchCommands(context, batches);
   const { nodes, stopsCluster } = context.step.measures;
   // What starts before the nodes are resumed does not wait until they have joined: they may need it for that.
-  const resumeStart = nodes.length > 0 && !stopsCluster ? batches.findIndex(({ form }) => form === 'resume node') : 0;
-  const powerOnEnd = Math.max(resumeStart, batches.findLastIndex((batch) => isPowerOn(context, batch)) + 1);
-  const resumeEnd = Math.max(powerOnEnd, batches.findLastIndex(({ form }) => form === 'resume node') + 1);
+  const resume = nodes.length > 0 && !stopsCluster ? batches.findIndex(({ form }) => form === 'resume node') : -1;
+  const powerOnEnd = Math.max(resume, batches.findLastIndex((batch) => isPowerOn(context, batch)) + 1);
+  const resumeEnd = Math.max(powerOnEnd, resume + 1);
   return [
     ...commands.slice(0, powerOnEnd).flat(),
     ...afterPowerOn(context),

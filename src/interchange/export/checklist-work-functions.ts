@@ -32,8 +32,9 @@ function Confirm-Begin([string[]] $Nodes) {
 const guests = String.raw`
 function Get-Owner([string] $Role) { "$((Get-ClusterGroup | Where-Object Name -eq $Role).OwnerNode)" }
 
+# Does not ask the cluster: a domain controller can have to start before it.
 function Get-Guest([string] $Name, [string] $Node) {
-    if ($Node -and (Get-Node $Node).State -ne 'Down') { Get-VM -ComputerName $Node | Where-Object Name -eq $Name }
+    if ($Node -and (Get-OperatingSystem $Node)) { Get-VM -ComputerName $Node | Where-Object Name -eq $Name }
 }
 
 # Shuts guests down together. $Hosts has the node of each. With -Force, a guest that does not react would be turned off.

@@ -214,7 +214,7 @@ function unnamedProvidersOf(cluster: Cluster, resource: Resource): readonly Stor
   if (isVirtualMachine(resource) || isConfiguration(resource)) return none;
   const group = findGroup(cluster, resource.group);
   const guest = guestOf(cluster, group);
-  // Each role of a guest cluster needs its storage, also one of which only the name and address are described.
+  // A role that only has a name and an address needs the storage of its guest cluster, too.
   if (guest)
     return canHoldData(resource) || !group?.resources.some(canHoldData) ? wholeStoragesOf(cluster, guest) : none;
   return group && resource.kind === 'file_server' && lacksShares(cluster, group) ? possibleShareVolumes(cluster) : none;

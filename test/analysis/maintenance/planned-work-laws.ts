@@ -100,14 +100,16 @@ function violationsOf(simulator: FailureSimulator, element: WorkElement, plan: M
     !(time_ms >= step.started_ms && cluster.groups.get(subject.name.toLowerCase())?.values.auto_failback);
   const isSpare = (service: Service): boolean =>
     plan.interrupted.some((outage) => outage.service === service && outage.isSpareController);
+  const down = servicesWith(cluster, run, ({ to_ms }) => to_ms === null);
+  const neverStarting = down.length > 0 ? lostByRestart(simulator) : [];
+  const count = (form: string): number => step.actions.filter(({ phrase }) => phrase.form === form).length;
   const name = (what: string) => (service: Service) => `${what}: ${service.name}`;
   return [
     ...(run.events.length === plan.run.events.length ? [] : ['simulate does not repeat the run']),
     ...run.events.filter(isRefusedAction).map(({ text }) => `refused: ${text}`),
     ...dataLossIn(run).map(({ text }) => `data: ${text}`),
-    ...servicesWith(cluster, run, ({ to_ms }) => to_ms === null)
-      .filter((service) => !lostByRestart(simulator).includes(service))
-      .map(name('stays down')),
+    ...down.filter((service) => !neverStarting.includes(service)).map(name('stays down')),
+    ...(plan.isPossible && count('give vote') !== count('take vote') ? ['a vote is not restored'] : []),
     ...late.filter((service) => canBeStopped(cluster, service)).map(name('not stopped before')),
     ...(plan.isPossible && element.kind !== 'cluster' ? off.filter((service) => !isSpare(service)) : []).map(
       name('off in a plan that passes'),

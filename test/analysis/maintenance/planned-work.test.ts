@@ -226,6 +226,22 @@ describe('a virtual machine on a node with other processors', () => {
     expect([plan.isPossible, plan.stopped, plan.displaced]).toEqual([true, [], []]);
   });
 
+  const mixed = (...roles: string[]): string =>
+    pair(withCloud, 'processor_vendor = amd', 'processor_vendor = intel', ...roles);
+
+  it('only restarts when the one before it serves again', () => {
+    const slow = (name: string): string =>
+      machine(name, 'N1', 8).replace('memory =', `workload On${name} { start_time = 5m }  memory =`);
+    const plan = planFor(mixed(slow('A'), slow('B'), 'application Web { needs = OnA or OnB }'), 'node N1');
+    expect(plan.applications).toMatchObject([{ name: 'Web', outages: [] }]);
+  });
+
+  it('is stopped after the users of its shares, and not restarted under them', () => {
+    const user = 'group User { owner = N2  virtual_machine User { memory = 4GB  vhd "\\\\Files\\VMs\\user.vhdx" } }';
+    const plan = planFor(mixed(machine('Files', 'N1', 8), user), 'node N1');
+    expect(actionsOf(plan, 'stop virtual_machine')).toBe('stop virtual_machine User, stop virtual_machine Files');
+  });
+
   it('is moved by hand if a drain would fill the only node with its processors', () => {
     const roles = [machine('A', 'N1', 16), machine('B', 'N1', 16), machine('Full', 'N3', 40)];
     const design = pair(withCloud, 'processor_vendor = amd', 'processor_vendor = intel', 'node N3', ...roles);
@@ -246,7 +262,7 @@ describe('everything returns', () => {
     ],
     [
       'a domain controller that the cluster needs to start',
-      pair('version = "2008R2"  domain_controllers = [DC]', '', '', local('DC', 4), machine('M', 'N2', 8)),
+      pair('version = "2008R2"  domain_controllers = [DC, M]', '', '', local('DC', 4), machine('M', 'N2', 8)),
       'cluster',
       ['start virtual_machine', 'start cluster'],
       'start virtual_machine DC, start cluster',
