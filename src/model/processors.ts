@@ -14,6 +14,20 @@ export function processorDifference(one: ClusterNode, other: ClusterNode): 'manu
   return generation.toLowerCase() === otherGeneration.toLowerCase() ? undefined : 'generation';
 }
 
+/** Returns the difference that keeps a running or saved virtual machine from continuing on another node. */
+export function processorObstacle(
+  machine: VirtualMachine | undefined,
+  from: ClusterNode,
+  to: ClusterNode,
+): ReturnType<typeof processorDifference> {
+  const difference = processorDifference(from, to);
+  return difference === 'generation' && machine?.values.processor_compatibility ? undefined : difference;
+}
+
+export function canContinueOn(machines: readonly VirtualMachine[], from: ClusterNode, to: ClusterNode): boolean {
+  return machines.every((machine) => processorObstacle(machine, from, to) === undefined);
+}
+
 /** Returns the attributes that decide whether virtual machines can move live, and that only some of the nodes state. */
 export function processorGaps(
   nodes: readonly ClusterNode[],

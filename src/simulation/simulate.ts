@@ -22,7 +22,6 @@ import { mayAddWitness, maySetNodeWeight } from './cluster/quorum-settings';
 import { reactToTask } from './consequences';
 import { targetOfMove } from './groups/moves';
 import { isPending } from './questions/groups';
-import { suitsProcessors } from './questions/obstacles';
 import { copiesMissingOnDrives, countMissingDrives, whyPoolRefusesDrain } from './questions/pools';
 import { timings } from './rules';
 import { takeVoteByChance } from './start/other-vote';
@@ -265,14 +264,6 @@ export class StepwiseRun {
     return this.targetOfMove(role, node, mode) !== undefined;
   }
 
-  /** Checks whether a node could restore the virtual machines of a role if its owner saved them. */
-  canRestoreOn(role: Group, { key }: ClusterNode): boolean {
-    const { groups, nodes } = this.#started.engine;
-    const group = groups.get(role.key);
-    const node = nodes.get(key);
-    return !group?.owner || !node || suitsProcessors(group, group.owner, node);
-  }
-
   /** Checks whether the witness is removed, and the cluster would accept it again. */
   mayAddWitness(): boolean {
     return mayAddWitness(this.#started.engine);
@@ -354,6 +345,11 @@ export class StepwiseRun {
   waitForClients(): void {
     const { reconnects } = this.#started.engine.infrastructure;
     if (reconnects.size > 0) this.waitForRetries(() => reconnects.size === 0);
+  }
+
+  /** Runs until the nodes have found a domain controller that has moved to another subnet. */
+  waitForDomain(): void {
+    if (this.#started.engine.infrastructure.withoutDomain.size > 0) this.waitForClients();
   }
 
   /** Runs until `isDone`, or until no retry can have another result. */

@@ -15,6 +15,9 @@ const odd = "Bü’r‘o'; $(throw 1)";
 const core = { name: 'Cluster Group', owner: 'L2', resource: 'Name', type: 'Network Name' };
 const shop = { name: 'Shop', owner: 'L2', resource: 'Shop', type: 'Virtual Machine' };
 
+const otherProcessors = pair
+  .replace('node A {', '$& processor_vendor = amd')
+  .replace('node B {', '$& processor_vendor = intel');
 const cloud = pair.replace(/witness = ".*?"/, 'witness = "account"');
 const guests = `${pair}group G1 { owner = A  virtual_machine G1 { memory = 1GB  possible_owners = [A] } }
 group G2 { owner = B  virtual_machine G2 { memory = 1GB } }
@@ -75,7 +78,8 @@ const cases: readonly (readonly [name: string, design: string, of: string, lab: 
   ['shuts down a virtual machine outside the cluster', `${pair}virtual_machine Own { host = A  memory = 1GB }`, 'node A', {}, "'accept', 'begin', guest Own off, pause A, drain A, shut down A, 'on', guest Own on, resume A Immediate"],
   ['starts a domain controller before its cluster', `${pair.replace('[AD]', '[Own]')}virtual_machine Own { host = A  memory = 1GB }`, 'cluster', {}, "'accept', 'begin', 'done', guest Shop off, offline Shop, guest Own off, stop cluster, shut down A, shut down B, 'off', 'on', 'on', guest Own on, 'up', online Shop"],
   ['starts volumes before the roles of a paused node', pair.replace('node A {', '$& state = paused'), 'storage SAN', { states: { A: 'Paused' } }, "'accept', 'begin', guest Shop off, offline Shop, offline Data, 'off', 'on', online Data, resume A NoFailback, online Shop, pause A"],
-  ['restarts a virtual machine to move it to other processors', pair.replace('node A {', '$& processor_vendor = amd').replace('node B {', '$& processor_vendor = intel'), 'node A', {}, `'begin', pause A, ${restarted('B')}, drain A, shut down A, 'on', resume A Immediate, ${restarted('A')}`],
+  ['does not restart a virtual machine that is back already', otherProcessors, 'node A', { answers: ['resume', 'on'] }, "'resume', 'on', online Shop"],
+  ['restarts a virtual machine to move it to other processors', otherProcessors, 'node A', {}, `'begin', pause A, ${restarted('B')}, drain A, shut down A, 'on', resume A Immediate, ${restarted('A')}`],
   ['moves the role of a guest cluster off a member that it stops', guests, 'node A', { guests: { roles: [{ name: 'Print', owner: 'G1' }] } }, "'accept', 'begin', 'done', Print to G2, guest G1 off, offline G1, pause A, drain A, shut down A, 'on', resume A Immediate, online G1, 'up'"],
   ['does what 2008 R2 can', pair.replace('2022', '2008R2'), 'site East', {}, `'begin', vote of A 0, no witness, pause A, move Shop to B, stop A, shut down A, 'off', 'on', resume A, move Shop to A, ${witness}, vote of A 1`],
   ['keeps names as text', pair.replaceAll(/(?<!\\)\b(A(?= \{ site| {2}priority)|East|Shop)\b/g, `"$1${odd}"`), 'cluster', {}, `'accept', 'begin', guest Shop${odd} off, offline Shop${odd}, stop cluster, shut down A${odd}, shut down B, 'off', 'on', 'on', online Shop${odd}`],

@@ -89,7 +89,7 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
     await answer(page, north, rooms);
     await expect
       .poll(() => page.locator('.work-steps b').allInnerTexts())
-      .toEqual(['Turn off site North', 'Turn on site North']);
+      .toEqual(['Shut down NAS and DC1, then SW1, and turn off site North', 'Turn on site North']);
     await screenshot(page, `maintenance-site-${theme}`);
     await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });

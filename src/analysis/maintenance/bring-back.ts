@@ -6,8 +6,8 @@ import { hasAvailabilityGroup } from '../../model/replicas';
 import type { ClusterState } from '../../run/state';
 import type { TraceEvent } from '../../run/trace';
 import { leavingNodes, type Measures } from './measures';
-import { hasLeft, machineNames, movesOf, performMoves, preemptedIn, tryMove } from './moves';
-import { tryAnyMove } from './offline-moves';
+import { hasLeft, machineNames, movesOf, preemptedIn, tryMove } from './moves';
+import { performMoves, tryAnyMove } from './role-moves';
 import {
   actionsSince,
   eventsSince,
@@ -86,6 +86,7 @@ function moveBack(cluster: Cluster, run: PlanRun, departure: DrainedHost): HostU
   return performMoves(
     cluster,
     run,
+    departure.measures,
     memoryMoves.map(({ group, from, to }) => ({ group, from: to, to: from })).reverse(),
   );
 }
@@ -188,8 +189,15 @@ function bringBack(
   };
 }
 
-/** Like `bringBack`. If the cluster refuses a failback after the work, the roles are moved back by hand instead. Returns the run that is continued. */
-export function bringBackWithoutRefusal(
+function countOpenOutages(run: PlanRun): number {
+  return run.resultAt(run.now_ms).outages.filter(({ to_ms }) => to_ms === null).length;
+}
+
+/**
+ * Like `bringBack`. If the cluster refuses a failback after the work, or one leaves a service down, the roles are moved back by hand
+ * instead. Returns the run that is continued.
+ */
+export function bringBackSafely(
   cluster: Cluster,
   run: PlanRun,
   departure: DrainedHost,
@@ -199,8 +207,17 @@ export function bringBackWithoutRefusal(
   const { measures } = departure;
   const repeat = measures.isPlainDrain ? undefined : repeaterOf(cluster, run);
   const update = bringBack(cluster, run, departure, work_ms, guests);
-  if (!repeat || !eventsSince(run, update.resumed_ms).some(({ code }) => code === 'refused')) return { run, update };
+  if (!repeat) return { run, update };
+  const isRefused = eventsSince(run, update.resumed_ms).some(({ code }) => code === 'refused');
+  const down = countOpenOutages(run);
+  if (!isRefused && down === 0) return { run, update };
   const again = repeat();
-  const byHand = { ...departure, measures: { ...measures, usesFailback: false } };
-  return { run: again, update: bringBack(cluster, again, byHand, work_ms, guests) };
+  const byHand = bringBack(
+    cluster,
+    again,
+    { ...departure, measures: { ...measures, usesFailback: false } },
+    work_ms,
+    guests,
+  );
+  return isRefused || countOpenOutages(again) < down ? { run: again, update: byHand } : { run, update };
 }

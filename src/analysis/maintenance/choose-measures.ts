@@ -1,6 +1,9 @@
 /** Adds measures until an element can be switched off without harm. Only runs say whether they are enough. */
 import type { Cluster } from '../../model/cluster';
 import { guestOf, membersOf } from '../../model/guest-clusters';
+import { machinesOf } from '../../model/owners';
+import { canContinueOn } from '../../model/processors';
+import { hasDevices } from '../../model/ties';
 import { priorities } from '../../simulation/rules';
 import { largestFirstBy } from '../../util/arrays';
 import type { Loss } from '../failures/losses';
@@ -107,6 +110,16 @@ function hasLeftRolesBehind({ lackingMemory, leftBehind, stoppedFirst }: Drained
   return lackingMemory.length > 0 || leftBehind.some((group) => !stoppedFirst.includes(group));
 }
 
+/** Checks whether a virtual machine was restarted on other processors, although it could keep running on its planned target. */
+function hasRestartedNeedlessly(drained: DrainedHost, { moves }: MemoryPlan): boolean {
+  const restarted = drained.moves.filter(({ mode }) => mode === 'restarted');
+  return moves.some(({ group, from, to }) => {
+    const machines = machinesOf(group);
+    const isRestarted = restarted.some(({ machine }) => machines.some(({ name }) => name === machine));
+    return isRestarted && !machines.some(hasDevices) && canContinueOn(machines, from, to);
+  });
+}
+
 /** How often the measures are tried. Each attempt takes care of what the last one left down. */
 const maxAttempts = 6;
 
@@ -131,7 +144,8 @@ export function takeDownWithMeasures(
     const trial = withQuorum(cluster, tryOnRun, measures);
     const { run, drained, down } = trial;
     // A drain selects its targets one by one, and can waste the memory that a later role needs.
-    const triesTargets: boolean = !namesTargets && hasLeftRolesBehind(drained);
+    const triesTargets: boolean =
+      !namesTargets && (hasLeftRolesBehind(drained) || hasRestartedNeedlessly(drained, memory));
     if (attempt === maxAttempts || (down.length === 0 && !triesTargets)) return { run, drained };
     const voting = triesTargets ? undefined : withVotingMembers(cluster, tryOnRun, trial);
     if (voting) return voting;

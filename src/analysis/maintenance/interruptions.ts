@@ -16,7 +16,7 @@ import type { DownReason } from '../failures/reasons';
 import { findService, type Service } from '../failures/services';
 import { isForMemory, type Stop } from './measures';
 import { machineNames } from './moves';
-import { restartedRoles } from './offline-moves';
+import { restartedRoles } from './role-moves';
 import type { HostUpdate } from './step';
 
 /**

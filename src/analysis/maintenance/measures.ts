@@ -50,7 +50,7 @@ export interface Measures extends QuorumMeasures {
   readonly nodes: readonly LeavingNode[];
   readonly stops: readonly Stop[];
   readonly switchovers: readonly Switchover[];
-  /** Live moves before the drains, which would not find memory for all groups. */
+  /** Moves before the drains, which would not find a suitable node with enough memory for each group. */
   readonly moves: readonly MemoryMove[];
   /** Whether the nodes are resumed with failback. Otherwise the roles are moved back one by one. */
   readonly usesFailback: boolean;

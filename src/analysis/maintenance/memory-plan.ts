@@ -3,8 +3,10 @@ import { enforcedClasses } from '../../model/affinity';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { machineMb } from '../../model/memory';
+import { machinesOf } from '../../model/owners';
+import { canContinueOn } from '../../model/processors';
 import { priorities } from '../../simulation/rules';
-import { groupBy, sumBy } from '../../util/arrays';
+import { distinct, groupBy, sumBy } from '../../util/arrays';
 import { groupMemoryMb, type PlacementSnapshot } from '../placement/snapshot';
 import { leavingNodes, type Measures, type Stop, type StopTarget } from './measures';
 import type { MemoryMove } from './memory-moves';
@@ -57,6 +59,24 @@ function keepWhatFits(
   return keepWhatFits(capacities, keepWhatFits(capacities, kept, candidates.slice(0, half)), candidates.slice(half));
 }
 
+/** Packs roles so that only the lowest priorities have to restart on other processors. */
+function packWithFewRestarts(capacities: Capacities, candidates: readonly Candidate[]): Packing | undefined {
+  const priorityOf = ({ group }: Candidate): number => priorities[group.values.priority];
+  const hasChoice = ({ nodes, liveNodes }: Candidate): boolean =>
+    liveNodes.length > 0 && liveNodes.length < nodes.length;
+  const levels = distinct(candidates.filter(hasChoice).map(priorityOf)).toSorted((left, right) => left - right);
+  for (const lowestSpared of levels) {
+    const spared = candidates.map((candidate) =>
+      hasChoice(candidate) && priorityOf(candidate) >= lowestSpared
+        ? { ...candidate, nodes: candidate.liveNodes }
+        : candidate,
+    );
+    const packing = pack(capacities, spared);
+    if (packing) return packing;
+  }
+  return pack(capacities, candidates);
+}
+
 function stopOf({ group, mb, hasToMove, nodes }: Candidate, packing: Packing): Stop {
   const freeOn = (node: ClusterNode): number => Math.max(0, packing.freeOn(node));
   const [best] = nodes.toSorted((left, right) => freeOn(right) - freeOn(left));
@@ -88,6 +108,8 @@ export function planMemory(snapshot: PlacementSnapshot, measures: Measures, rais
     ]),
   );
   const classesOf = enforcedClasses(cluster);
+  const leavingGroups = snapshot.nodes.flatMap(({ node, groups }) => (leaving.includes(node) ? groups : []));
+  const highestLeaving = Math.max(0, ...leavingGroups.map(({ values }) => priorities[values.priority]));
   const candidates = snapshot.nodes
     .filter(({ node }) => capacities.has(node) || leaving.includes(node))
     .flatMap(({ node: home, groups }) =>
@@ -96,14 +118,25 @@ export function planMemory(snapshot: PlacementSnapshot, measures: Measures, rais
         .map((group): Candidate => {
           const nodes = reachOf(group).withFiles.filter((node) => capacities.has(node));
           const hasToMove = leaving.includes(home);
-          return { group, mb: groupMemoryMb(group), home, hasToMove, nodes, classes: classesOf(group) };
+          const liveNodes = nodes.filter((node) => canContinueOn(machinesOf(group), home, node));
+          // A role that could stay is only restarted for a higher priority.
+          const mayRestart = hasToMove || priorities[group.values.priority] < highestLeaving;
+          return {
+            group,
+            mb: groupMemoryMb(group),
+            home,
+            hasToMove,
+            nodes: mayRestart ? nodes : liveNodes,
+            liveNodes,
+            classes: classesOf(group),
+          };
         }),
     )
     .filter(({ nodes, hasToMove }) => !hasToMove || nodes.length > 0);
-  const whole = pack(capacities, candidates);
+  const whole = packWithFewRestarts(capacities, candidates);
   if (whole) return { stops: [], moves: whole.moves };
   const kept = keepWhatFits(capacities, [], inOrderOfClaim(cluster, candidates, raised));
-  const packing = pack(capacities, kept) ?? new Packing(capacities, []);
+  const packing = packWithFewRestarts(capacities, kept) ?? new Packing(capacities, []);
   const running = new Set(kept);
   const stops = candidates.filter((candidate) => !running.has(candidate));
   return { stops: stops.map((candidate) => stopOf(candidate, packing)), moves: packing.moves };

@@ -5,8 +5,6 @@ import type { ClusterNode, Group } from '../../model/elements';
 import { machinesOf } from '../../model/owners';
 import type { ClusterState } from '../../run/state';
 import type { TraceEvent } from '../../run/trace';
-import { freeMemoryIn, groupMemoryMb } from '../placement/snapshot';
-import type { MemoryMove } from './memory-moves';
 import { isMachineOnline, ownerOf, perform, waitForGroups, type PlanRun } from './plan-run';
 import type { MaintenanceMove } from './step';
 
@@ -40,16 +38,9 @@ export function tryMove(run: PlanRun, group: Group, modes: readonly MoveMode[], 
   perform(run, [`move group ${writeName(group.name)}${to}${how}`]);
   run.wait(() => ownerOf(run.state, group) !== before);
   if (mode === 'quick') waitForGroups(run, [group]);
+  // The next live migration needs the domain.
+  run.waitForDomain();
   return ownerOf(run.state, group) !== before;
-}
-
-/** Performs live moves one after the other, unless the load balancer has made them needless or impossible. Returns those that were made. */
-export function performMoves(cluster: Cluster, run: PlanRun, moves: readonly MemoryMove[]): readonly MemoryMove[] {
-  return moves.filter(({ group, from, to }) => {
-    const freeMb = freeMemoryIn(cluster, run.state).find(({ node }) => node === to)?.mb ?? 0;
-    const isDue = ownerOf(run.state, group) === from.name && freeMb >= groupMemoryMb(group);
-    return isDue && tryMove(run, group, ['live'], to);
-  });
 }
 
 /** Returns the groups that were preempted by others. */

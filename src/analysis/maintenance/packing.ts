@@ -11,6 +11,8 @@ export interface Candidate {
   readonly hasToMove: boolean;
   /** The remaining nodes that it can run on. */
   readonly nodes: readonly ClusterNode[];
+  /** Those of them whose processors need no restart. */
+  readonly liveNodes: readonly ClusterNode[];
   /** Its enforced anti-affinity classes. */
   readonly classes: readonly string[];
 }
@@ -38,13 +40,17 @@ export class Packing {
     return [...(this.#roles.get(node) ?? [])];
   }
 
-  /** Returns the other nodes that a role fits on, the fullest first. */
-  targetsOf({ mb, home, nodes, classes }: Candidate): readonly ClusterNode[] {
+  /** Returns the other nodes that a role fits on: first those that need no restart, and then the fullest. */
+  targetsOf({ mb, home, nodes, liveNodes, classes }: Candidate): readonly ClusterNode[] {
     const hasRival = (node: ClusterNode): boolean =>
       classes.length > 0 && this.rolesOn(node).some((other) => other.classes.some((name) => classes.includes(name)));
     return nodes
       .filter((node) => node !== home && this.freeOn(node) >= mb && !hasRival(node))
-      .toSorted((left, right) => this.freeOn(left) - this.freeOn(right));
+      .toSorted(
+        (left, right) =>
+          Number(liveNodes.includes(right)) - Number(liveNodes.includes(left)) ||
+          this.freeOn(left) - this.freeOn(right),
+      );
   }
 
   move(candidate: Candidate, to: ClusterNode): void {

@@ -7,7 +7,7 @@ import { distinct, largestFirstBy, sumBy, unique } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import type { Progress, Work } from '../progress';
-import { bringBackWithoutRefusal } from './bring-back';
+import { bringBackSafely } from './bring-back';
 import { takeDownWithMeasures } from './choose-measures';
 import {
   guestsOf,
@@ -134,7 +134,7 @@ function* performSteps(
       ? takeDownWithDrain(cluster, running, patched, moveFirst)
       : takeDownWithMeasures(cluster, running, element, update_ms);
     const departure = { ...drained, from_ms, moves: [...movesAhead, ...drained.moves] };
-    const { run: returned, update } = bringBackWithoutRefusal(cluster, continued, departure, update_ms, guestClusters);
+    const { run: returned, update } = bringBackSafely(cluster, continued, departure, update_ms, guestClusters);
     running = returned;
     const guestSteps = withWitnessSteps(cluster, running, prepared, update);
     updates.push(withGuestsBack(running, { ...update, shortage, guestSteps }));

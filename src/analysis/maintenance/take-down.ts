@@ -12,8 +12,8 @@ import { liveFromPriority, priorities } from '../../simulation/rules';
 import { lossFor, type Loss } from '../failures/losses';
 import { findService } from '../failures/services';
 import { leavingNodes, type Measures } from './measures';
-import { isOn, machineNames, movesOf, performMoves, preemptedIn, runsMachines, tryMove } from './moves';
-import { needsRestartToMove, tryAnyMove, tryOfflineMove } from './offline-moves';
+import { isOn, machineNames, movesOf, preemptedIn, runsMachines, tryMove } from './moves';
+import { needsRestartToMove, performMoves, tryAnyMove, tryOfflineMove } from './role-moves';
 import { isGroupOnline, isMachineOnline, ownerOf, perform, roundUp, waitForGroups, type PlanRun } from './plan-run';
 import { keepQuorum, switchOver } from './quorum-and-replicas';
 import type { DrainedHost, GroupMove, RefusedDrain } from './step';
@@ -84,7 +84,7 @@ function moveAheadOfDrain(
     const isLow = priorities[group.values.priority] < liveFromPriority;
     if ((isLow || namesTargets) && tryMove(run, group, ['live'])) return true;
     const isLeftBehind = cluster.profile.drains && run.whyLeftBehind(group) !== undefined;
-    return (isLeftBehind || needsRestartToMove(run, group)) && tryOfflineMove(cluster, run, group);
+    return (isLeftBehind || needsRestartToMove(cluster, run, group)) && tryOfflineMove(cluster, run, group);
   });
 }
 
@@ -105,6 +105,7 @@ function drain(cluster: Cluster, run: PlanRun, host: ClusterNode, measures: Meas
   run.wait(() => !run.isBeingEmptied(host));
   run.wait(() => replicated.every((group) => isGroupOnline(run.state, group)));
   waitForGroups(run, own);
+  if (!isPlainDrain) run.waitForDomain();
   return [...movedLive, ...movedAhead];
 }
 
@@ -143,7 +144,7 @@ function emptyNodes(cluster: Cluster, run: PlanRun, measures: Measures): Departu
 
   switchOver(run, measures.switchovers);
   const failovers = measures.isPlainDrain ? failOverDatabases(run, roles) : [];
-  const memoryMoves = performMoves(cluster, run, measures.moves);
+  const memoryMoves = performMoves(cluster, run, measures, measures.moves);
   const movedFirst = measures.stopsCluster ? [] : hosts.flatMap((host) => drain(cluster, run, host, measures));
 
   const moveOf = (group: Group): GroupMove => ({ group: group.name, to: ownerOf(state, group) });

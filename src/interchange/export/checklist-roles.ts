@@ -52,9 +52,13 @@ export function onlineResourceCommands(cluster: Cluster, name: string): readonly
   return inOwnCluster(guestOfResource(cluster, name.toLowerCase()), `Start-ClusterResource -Name ${literal(name)}`);
 }
 
+export function isElsewhere(group: string, node: string): string {
+  return `(Get-Owner ${literal(group)}) -ne ${literal(node)}`;
+}
+
 /** The group may be there already, if the checklist is started again or the load balancer has moved it. */
 function unlessOnNode(group: string, node: string, command: string): string {
-  return `if ((Get-Owner ${literal(group)}) -ne ${literal(node)}) { ${command} -Name ${literal(group)} -Node ${literal(node)} | Out-Host }`;
+  return `if (${isElsewhere(group, node)}) { ${command} -Name ${literal(group)} -Node ${literal(node)} | Out-Host }`;
 }
 
 /** Starts a group where the plan does. That move is not live, so it would interrupt a group that runs. */

@@ -8,7 +8,7 @@ import { domainControllersOf } from '../../model/needs/needs';
 import { machinesOf } from '../../model/owners';
 import { hasPool } from '../../model/pools';
 import { hasAvailabilityGroup, storagesOf } from '../../model/replicas';
-import type { TimedAction } from '../../run/input';
+import { nameInSlot, type TimedAction } from '../../run/input';
 import { distinct, present } from '../../util/arrays';
 import { formatList, paragraph } from '../../util/text';
 import {
@@ -29,7 +29,7 @@ import {
   quorumWarnings,
   witnessInstructions,
 } from './checklist-guests';
-import { failoverCommand, startGroupCommands } from './checklist-roles';
+import { failoverCommand, isElsewhere, startGroupCommands } from './checklist-roles';
 import { block, confirmations, messages, namesOf, type ChecklistInstruction, type StepWords } from './checklist-text';
 import { commentLines, commentText, literal, literals, wrappedLiterals } from './powershell/text';
 
@@ -55,19 +55,25 @@ function offWithEquipment(cluster: Cluster, { measures }: MaintenanceStep): read
   return measures.equipment.flatMap(({ fault }) => present(fault)).map((fault) => failsWith(cluster, fault));
 }
 
-/** No command is the same for all vendors, so the administrator checks mirrors and paths. */
-function equipmentInstructions({ cluster, step }: StepContext): readonly string[] {
-  const { host, measures } = step;
-  if (measures.stopsCluster) return [];
+/** Returns the names of the mirrors of which an array is off during the work. */
+function mirrorsOff({ cluster, step }: StepContext): readonly string[] {
   const off = offWithEquipment(cluster, step).flatMap(({ arrays }) => arrays.map(({ key }) => key));
-  const mirrors = arraysOf(cluster)
-    .filter(({ key, place }) => off.includes(key) || (place?.kind === 'node' && hostsOf(step).includes(place.name)))
-    .map(
-      ({ storage }) =>
-        `Check in the management tool of ${storage.name} that both arrays are synchronized. Otherwise wait: its disks can go offline with ${host}.`,
-    );
+  const arrays = arraysOf(cluster).filter(
+    ({ key, place }) => off.includes(key) || (place?.kind === 'node' && hostsOf(step).includes(place.name)),
+  );
+  return distinct(arrays.map(({ storage }) => storage.name));
+}
+
+/** No command is the same for all vendors, so the administrator checks mirrors and paths. */
+function equipmentInstructions(context: StepContext): readonly string[] {
+  const { host, measures } = context.step;
+  if (measures.stopsCluster) return [];
+  const mirrors = mirrorsOff(context).map(
+    (name) =>
+      `Check in the management tool of ${name} that both arrays are synchronized. Otherwise wait: its disks can go offline with ${host}.`,
+  );
   const paths = `Check on each node that the adapters and storage paths that do not use ${host} are up (Get-NetAdapter, mpclaim -s -d).`;
-  return [...distinct(mirrors), ...(measures.element.kind === 'switch' ? [paths] : [])];
+  return [...mirrors, ...(measures.element.kind === 'switch' ? [paths] : [])];
 }
 
 /** Returns the command that finds the shared volumes that are offline during the work; undefined if there are none. */
@@ -164,11 +170,16 @@ function afterResume(context: StepContext): readonly string[] {
 function conclusion(context: StepContext): readonly string[] {
   const { cluster, plan, step } = context;
   const staying = formatStaying(context);
+  const mirrors = step.returned_ms < step.to_ms ? mirrorsOff(context) : [];
   return [
     'Wait-Role $roles',
     ...confirmations(staying ? [`Check that these run again: ${staying}.`] : [], 'done'),
     ...confirmations(witnessInstructions(step.guestSteps.after), 'done'),
     ...guestCommandsAfterReturn(cluster, plan, step),
+    ...confirmations(
+      mirrors.map((name) => `Wait until the management tool of ${name} shows both arrays as synchronized.`),
+      'done',
+    ),
     'Wait-Check { Get-Problem } -Seconds 60',
   ];
 }
@@ -245,13 +256,22 @@ function bootQuestions(batches: readonly Batch[], index: number): readonly strin
   return confirmations([`Wait until this has started and serves: ${started.map(subjectOf).join(', ')}.`], 'up');
 }
 
+/** A role that is only shut down to move keeps running if it is on its target, as after an earlier run of the checklist. */
+function unlessMoved(batches: readonly Batch[], index: number, commands: readonly string[]): readonly string[] {
+  const [batch, ...later] = batches.slice(index);
+  if (!batch || batch.instruction.isStop || !['stop virtual_machine', 'offline group'].includes(batch.form))
+    return commands;
+  const move = later.find(({ form }) => form === 'move group')?.actions[0];
+  return move ? block(`if (${isElsewhere(subjectOf(move), nameInSlot(move.phrase, 'NODE'))})`, commands) : commands;
+}
+
 /** Returns the commands of each batch. The first batch of an instruction has it as a comment. */
 function batchCommands(context: StepContext, batches: readonly Batch[]): readonly (readonly string[])[] {
   return batches.map((batch, index) => [
     ...(batch.instruction === batches[index - 1]?.instruction
       ? []
       : [...commentLines(describeInstruction(batch.instruction)), ...powerQuestions(context, batch, index === 0)]),
-    ...actionCommands(context, batch.actions),
+    ...unlessMoved(batches, index, actionCommands(context, batch.actions)),
     ...bootQuestions(batches, index),
   ]);
 }

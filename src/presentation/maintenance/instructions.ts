@@ -1,7 +1,8 @@
 /** The actions of one step of a plan as instructions for an administrator, each with its reason. */
 import type { Measures } from '../../analysis/maintenance/measures';
-import { restartedRoles } from '../../analysis/maintenance/offline-moves';
+import { restartedRoles } from '../../analysis/maintenance/role-moves';
 import type { MaintenanceStep } from '../../analysis/maintenance/plan';
+import type { GroupMove } from '../../analysis/maintenance/step';
 import type { ActionId } from '../../language/schema/actions';
 import { arrayOfAction } from '../../model/array-actions';
 import type { Cluster } from '../../model/cluster';
@@ -13,11 +14,11 @@ import { distinct, groupBy, present } from '../../util/arrays';
 import { capitalised, formatList, formatSome } from '../../util/text';
 import {
   describeClusterStop,
-  describeContents,
   describeLostConnections,
   describeStopReasons,
   describeWitnessRemoval,
   describeWorkElement,
+  formatContents,
 } from './reasons';
 
 export interface Instruction {
@@ -52,7 +53,7 @@ const kindsOfActions = {
   'move group': 'move',
   'drain node': 'move',
   'stop node': 'move',
-  'resume node': 'move',
+  'resume node': 'resume',
   'drain nlb_host': 'drainNlb',
   'start nlb_host': 'startNlb',
   'stop cluster': 'stopCluster',
@@ -84,6 +85,8 @@ const restartForms: ReadonlySet<string> = new Set<ActionId>([
 interface Part {
   readonly cluster: Cluster;
   readonly measures: Measures;
+  /** Where the cluster has moved the roles for which the plan names no target. */
+  readonly movedFirst: readonly GroupMove[];
   readonly actions: readonly TimedAction[];
   /** Whether the element is on again. */
   readonly isAfterWork: boolean;
@@ -126,29 +129,47 @@ function formatTargets({ cluster, actions }: Part): string {
 
 type Words = readonly [text: string, reason?: string];
 
-function describeMoves({ measures, actions, isAfterWork }: Part): Words {
-  const moved = formatSome(namesIn(actions, 'GROUP'), maxNames);
-  const resumed = namesIn(actions, 'NODE', 'resume node');
-  if (isAfterWork && resumed.length === 0) return [`Move ${moved} back`];
-  const movesBack = actions.some(({ phrase }) => phrase.form === 'move group' || phrase.options.includes('failback'));
-  if (isAfterWork) return [`Resume ${formatSome(resumed, maxNames)}${movesBack ? ', and move the roles back' : ''}`];
+/** Returns `A and B to H1, then C to H2`. The order can matter for the memory. Of a long list, only the names are given. */
+function formatMoves({ actions, movedFirst }: Part): string {
+  const moves = actions.filter(({ phrase }) => phrase.form === 'move group');
+  const series: { node: string; roles: string[] }[] = [];
+  for (const { phrase } of moves) {
+    const role = nameInSlot(phrase, 'GROUP');
+    const node = nameInSlot(phrase, 'NODE') || (movedFirst.find(({ group }) => group === role)?.to ?? 'another node');
+    const last = series.at(-1);
+    if (last?.node === node) last.roles.push(role);
+    else series.push({ node, roles: [role] });
+  }
+  if (series.length > maxNames) return `${formatSome(namesIn(moves, 'GROUP'), maxNames)} as in the checklist`;
+  return series.map(({ node, roles }) => `${formatSome(roles, maxNames)} to ${node}`).join(', then ');
+}
+
+function describeResume(part: Part): Words {
+  const failsBack = part.actions.some(({ phrase }) => phrase.options.includes('failback'));
+  return [`Resume ${formatNames(part, 'NODE')}${failsBack ? ', and move the roles back' : ''}`];
+}
+
+function describeMoves(part: Part): Words {
+  const { measures, actions, isAfterWork } = part;
+  if (isAfterWork) return [`Move ${formatMoves(part)}`];
+  const moved = namesIn(actions, 'GROUP');
   const drained = namesIn(actions, 'NODE', 'drain node');
   const others = measures.nodes.map(({ node }) => node.name).filter((name) => !drained.includes(name));
   const drain = drained.length > 0 ? [`drain ${formatSome(drained, maxNames)}`] : [];
-  const byHand = moved === '' ? [] : [`move ${moved}${namesIn(actions, 'GROUP').length > 1 ? ' one by one' : ''}`];
+  const byHand = moved.length > 0 ? [`move ${formatMoves(part)}`] : [];
   const text = capitalised([...byHand, ...drain].join(', and ') || `stop the cluster service on ${formatList(others)}`);
-  if (moved === '') return [text];
-  if (measures.moves.length > 0) return [text, 'A drain would not find memory for all roles.'];
+  if (moved.length === 0) return [text];
+  if (measures.moves.length > 0) return [text, 'A drain would not find the best node for each role.'];
   if (others.length > 0) return [text, `${formatSome(others)} cannot be drained.`];
-  return [text, `A drain would not move ${namesIn(actions, 'GROUP').length === 1 ? 'it' : 'them'} live.`];
+  return [text, `A drain would not move ${moved.length === 1 ? 'it' : 'them'} live.`];
 }
 
-function describeRestarts({ actions, isAfterWork }: Part): Words {
-  const roles = namesIn(actions, 'GROUP');
-  const names = formatSome(roles, maxNames);
-  const it = roles.length === 1 ? 'it' : 'each';
-  if (isAfterWork) return [`Shut down ${names}, move ${it} back, and start it`];
-  return [`Shut down ${names}, move ${it}, and start it`, 'The processors of the nodes differ.'];
+function describeRestarts(part: Part): Words {
+  const how =
+    namesIn(part.actions, 'GROUP').length === 1
+      ? 'Shut it down, move it, and start it.'
+      : 'Shut one down, move it, start it, and wait until it serves.';
+  return [`Move ${formatMoves(part)}, with a restart`, `The processors differ. ${how}`];
 }
 
 function describeForcedArrays({ cluster, actions }: Part): Words {
@@ -176,7 +197,8 @@ function describeSwitchovers({ cluster, measures, actions, isAfterWork }: Part):
 function describeEquipment({ cluster, measures, isAfterWork }: Part): Words {
   const all = measures.equipment.map((element) => describeWorkElement(cluster, element));
   if (isAfterWork) return [`Turn on ${formatSome(all.toReversed(), maxNames)}`];
-  return [`Turn off ${formatSome(all, maxNames)}`, describeContents(cluster, measures.element)];
+  const contents = formatContents(cluster, measures.element);
+  return [`${contents ? `Shut down ${contents}, and turn` : 'Turn'} off ${formatSome(all, maxNames)}`];
 }
 
 function describeVotes(text: string, { isAfterWork }: Part): Words {
@@ -194,6 +216,7 @@ const wordings: Readonly<Record<InstructionKind, (part: Part) => Words>> = {
   switchOver: describeSwitchovers,
   forceArray: describeForcedArrays,
   move: describeMoves,
+  resume: describeResume,
   restart: describeRestarts,
   failOver: (part) => [`Fail ${formatNames(part, 'GROUP')} over in SQL Server`],
   moveInGuest: (part) => [`Move ${formatNames(part, 'GROUP')} to another member of the guest cluster`],
@@ -208,7 +231,7 @@ const wordings: Readonly<Record<InstructionKind, (part: Part) => Words>> = {
   startNodes: (part) => [`Start ${formatNames(part, 'NODE')}`],
   handOver: ({ cluster, measures }) => [
     `Shut down ${formatList(measures.handOvers.map((array) => describeWorkElement(cluster, array)))} in its management tool`,
-    'It then hands over to the other array. If it only loses power, the whole storage can stop.',
+    'It then hands over to the other array.',
   ],
   equipment: describeEquipment,
 };
@@ -239,7 +262,13 @@ export function instructionsOf(cluster: Cluster, step: MaintenanceStep, start_ms
   const workKinds: readonly InstructionKind[] =
     measures.equipment.length > 0 ? ['equipment'] : ['shutDownNodes', 'startNodes'];
   return parts.map(({ kind, at_ms, isAfterWork, actions }) => {
-    const [text, reason = ''] = wordings[kind]({ cluster, measures, actions, isAfterWork });
+    const [text, reason = ''] = wordings[kind]({
+      cluster,
+      measures,
+      movedFirst: step.movedFirst,
+      actions,
+      isAfterWork,
+    });
     return { at_ms, text, reason, isStop: kind === 'stop', isWork: workKinds.includes(kind), actions };
   });
 }

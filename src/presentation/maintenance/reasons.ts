@@ -75,7 +75,7 @@ export function describeClusterStop({ element, stops }: Measures): string {
 }
 
 /** Lists the equipment of a site or rack in the order in which it is shut down. */
-export function describeContents(cluster: Cluster, { kind, fault }: WorkElement): string {
+export function formatContents(cluster: Cluster, { kind, fault }: WorkElement): string {
   if (!fault || (kind !== 'site' && kind !== 'rack')) return '';
   const { devices, storages } = failsWith(cluster, fault);
   const inOrder = [
@@ -91,5 +91,5 @@ export function describeContents(cluster: Cluster, { kind, fault }: WorkElement)
         6,
       ),
     );
-  return parts.length > 0 ? `Shut down ${parts.join(', then ')}.` : '';
+  return parts.join(', then ');
 }

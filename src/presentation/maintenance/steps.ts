@@ -11,7 +11,6 @@ import { instructionsOf, type Instruction } from './instructions';
 import {
   catchUpLabel,
   describeFailovers,
-  describeMoves,
   describeRisk,
   describeSaving,
   describeStarts,
@@ -30,6 +29,20 @@ function withoutFailovers(step: MaintenanceStep): MaintenanceStep {
   return { ...step, roleMoves: step.roleMoves.filter(({ group }) => !names.includes(group)) };
 }
 
+/** What moves by hand has an instruction with its target. */
+function onlyDrained({ groups }: Cluster, step: MaintenanceStep): MaintenanceStep {
+  const byHand = [
+    ...step.movedFirst.flatMap(({ group }) => groups.get(group.toLowerCase()) ?? []),
+    ...step.memoryMoves.map(({ group }) => group),
+  ];
+  const machines = new Set(machineNames(byHand));
+  return {
+    ...step,
+    moves: step.moves.filter(({ machine }) => !machines.has(machine)),
+    roleMoves: step.roleMoves.filter(({ group }) => !byHand.some(({ name }) => name === group)),
+  };
+}
+
 function describeDeparture(cluster: Cluster, plan: Maintenance, step: MaintenanceStep): string {
   const targets = movesByTarget(
     plan,
@@ -44,17 +57,15 @@ function describeDeparture(cluster: Cluster, plan: Maintenance, step: Maintenanc
   const failovers = describeFailovers(step);
   return paragraph(
     failovers && `First fail over ${failovers}.`,
-    step.memoryMoves.length > 0 && `First move live: ${describeMoves(step.memoryMoves)}.`,
     targets.length > 0 && `${formatLoad(cluster, step)}: ${where}.`,
     step.savingInDrain && `${capitalised(describeSaving(step.savingInDrain))}.`,
   );
 }
 
-function describeReturn({ guestSteps, savingInReturn, movesBack, offlineMoves }: MaintenanceStep): string {
+function describeReturn({ guestSteps, savingInReturn, offlineMoves }: MaintenanceStep): string {
   return paragraph(
     guestSteps.beforeFailback.length > 0 && `First ${describeGuestSteps(guestSteps.beforeFailback)}.`,
     savingInReturn && `${capitalised(describeSaving(savingInReturn))}.`,
-    movesBack.length > 0 && `Move back live: ${describeMoves(movesBack)}.`,
     offlineMoves.length > 0 && `Start ${describeStarts(offlineMoves)}.`,
   );
 }
@@ -76,7 +87,7 @@ function detailedInstructions(cluster: Cluster, plan: Maintenance, step: Mainten
     ...own,
     reason: paragraph(
       own.reason,
-      own === departure && describeDeparture(cluster, plan, withoutFailovers(step)),
+      own === departure && describeDeparture(cluster, plan, onlyDrained(cluster, withoutFailovers(step))),
       own === arrival && describeReturn(step),
     ),
   }));

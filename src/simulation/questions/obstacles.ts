@@ -5,7 +5,7 @@
 import { isConfiguration, type VirtualMachine } from '../../model/elements';
 import { describeNetwork } from '../../model/implied/network';
 import { isOnShare } from '../../model/needs/storage';
-import { lacksProcessors, logicalProcessorsOf, processorDifference } from '../../model/processors';
+import { lacksProcessors, logicalProcessorsOf, processorObstacle } from '../../model/processors';
 import { hasDevices, missingDevice } from '../../model/ties';
 import { countOf } from '../../util/text';
 import type { ForNode } from '../../run/placements';
@@ -267,9 +267,9 @@ function fileObstacle(engine: Engine, resource: ResourceRun, node: NodeRun): Obs
 
 /** Returns how the processors of another node differ, if a running or saved virtual machine cannot continue there. */
 function unsuitableProcessors({ machine }: ResourcePart, one: NodeRun, other: NodeRun): string | undefined {
-  const difference = processorDifference(one.node, other.node);
+  const difference = processorObstacle(machine, one.node, other.node);
   if (difference === 'manufacturer') return 'from a different manufacturer';
-  return difference && !machine?.values.processor_compatibility ? 'of a different generation' : undefined;
+  return difference && 'of a different generation';
 }
 
 /**

@@ -31,6 +31,20 @@ function rooms({ version = '2022', cluster = '', storage = 'site = Annex', roles
   ].join('\n');
 }
 
+/** Two nodes with 64 GB each, and these attributes. */
+function pair(cluster: string, first: string, second: string, ...rest: string[]): string {
+  return [
+    `cluster C { ${cluster} }`,
+    'defaults { node { memory = 64GB  memory_reserve = 0GB } }',
+    `node N1 { ${first} }\nnode N2 { ${second} }`,
+    'disk V1 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\V1" }',
+    ...(rest.some((line) => line.startsWith('storage SAN')) ? [] : ['storage SAN']),
+    ...rest,
+  ].join('\n');
+}
+
+const withCloud = 'version = "2022"  quorum { witness = "account" }';
+
 function planFor(text: string, ...of: string[]): Maintenance {
   const cluster = clusterOf(text);
   for (const element of of.flatMap((name) => findWorkElements(cluster, name)))
@@ -191,6 +205,21 @@ it('shuts one node of a virtual SAN down before the switch between both, so that
   expect([actionsOf(plan, 'shutdown node'), plan.dataAtRisk]).toEqual(['shutdown node N2', []]);
 });
 
+it('waits for a domain controller that has moved to another subnet, before the next live migration', () => {
+  const controller = machine('DC', 'N1', 4, 'priority = low').replace('memory =', 'reconnect_time = 5m  memory =');
+  const networks =
+    'site East\nsite West\nnetwork EastLAN { site = East }\nnetwork WestLAN { site = West }\nnetwork Link { role = cluster }';
+  const design = pair(
+    `${withCloud}  domain_controllers = [DC]`,
+    'site = East',
+    'site = West',
+    networks,
+    controller,
+    machine('M', 'N1', 8),
+  );
+  expect(planFor(design, 'node N1').steps[0]?.moves).toMatchObject([{ mode: 'live' }, { machine: 'M', mode: 'live' }]);
+});
+
 it('resumes a paused node to take its roles back, and pauses it again', () => {
   const design = rooms({ roles: [machine('M', 'H1', 8)] }).replace('node H1 {', 'node H1 { state = paused');
   const plan = planFor(design, 'node H1');
@@ -199,20 +228,6 @@ it('resumes a paused node to take its roles back, and pauses it again', () => {
     [],
   ]);
 });
-
-/** Two nodes with 64 GB each, and these attributes. */
-function pair(cluster: string, first: string, second: string, ...rest: string[]): string {
-  return [
-    `cluster C { ${cluster} }`,
-    'defaults { node { memory = 64GB  memory_reserve = 0GB } }',
-    `node N1 { ${first} }\nnode N2 { ${second} }`,
-    'disk V1 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\V1" }',
-    ...(rest.some((line) => line.startsWith('storage SAN')) ? [] : ['storage SAN']),
-    ...rest,
-  ].join('\n');
-}
-
-const withCloud = 'version = "2022"  quorum { witness = "account" }';
 
 describe('a virtual machine on a node with other processors', () => {
   it.each([
@@ -234,6 +249,16 @@ describe('a virtual machine on a node with other processors', () => {
       machine(name, 'N1', 8).replace('memory =', `workload On${name} { start_time = 5m }  memory =`);
     const plan = planFor(mixed(slow('A'), slow('B'), 'application Web { needs = OnA or OnB }'), 'node N1');
     expect(plan.applications).toMatchObject([{ name: 'Web', outages: [] }]);
+  });
+
+  it('moves live if a lower priority can restart instead', () => {
+    const roles = [machine('High', 'N3', 40, 'priority = high'), machine('Low', 'N1', 40, 'priority = low')];
+    const plan = planFor(mixed('node N3 { processor_vendor = amd }', ...roles), 'node N3');
+    expect([namesOf(plan.interrupted.map(({ service }) => service)), plan.isPossible, plan.displaced]).toEqual([
+      'Low',
+      true,
+      [],
+    ]);
   });
 
   it('is stopped after the users of its shares, and not restarted under them', () => {
@@ -291,6 +316,19 @@ describe('everything returns', () => {
   ])('%s', (_, design, element, forms, expected) => {
     const plan = planFor(design, element);
     expect([actionsOf(plan, ...forms), plan.interrupted.filter(({ staysDown }) => staysDown)]).toEqual([expected, []]);
+  });
+
+  it('a guest cluster, although a failback would take its last member away from its network', () => {
+    const design = pair(
+      withCloud,
+      'site = East',
+      'site = West',
+      'site East\nsite West\nnetwork LAN { subnet = "10.0.0.0/24"  site = East }\nnetwork Far',
+      machine('G1', 'N1', 4, 'auto_failback = true  preferred_owners = [N2]'),
+      machine('G2', 'N2', 4),
+      'guest_cluster G { members = [G1, G2]  group R { ip_address A { address = "10.0.0.11" } } }',
+    );
+    expect(actionsOf(planFor(design, 'node N2'), 'resume node')).toBe('resume node N2 no_failback');
   });
 
   it('a role whose memory the load balancer has given away', () => {

@@ -40,8 +40,9 @@ describe('the words of a maintenance checklist', () => {
     ['why a command is run', pair, 'site East', /# Remove the witness\. The remaining nodes would lose quorum/],
     ['nothing about a console while a domain controller runs', rooms, 'cluster', /^(?![^]*No domain controller runs)/],
     ['to resume at a console if all domain controllers stop', rooms.replace('[AD1, AD2]', '[AD2]'), 'cluster', /Read-Answer 'No domain controller runs during the work\. Copy this checklist to E1/],
-    ['to shut an array down before its site', `${pair}\nstorage Twin { mirrored = [East, West] }`, 'site East', /Shut down the array of Twin in East[^']*' 'off'[^]*Turn off site East\.[^']*' 'off'/],
-    ['the steps for 2008, which has no cmdlets', pair.replace('2022', '2008'), 'site East', /# Shut down A\.[^]*# Turn off site East\.[^]*# Turn on site East\./],
+    ['to shut an array down before its site', `${pair}\nstorage Twin { mirrored = [East, West] }`, 'site East', /Shut down the array of Twin in East[^']*' 'off'[^]*Shut down Box, and turn off site East\.[^']*' 'off'/],
+    ['to wait for the arrays at the end', `${pair}\nstorage Twin { mirrored = [East, West] }`, 'site East', /Resume-ClusterNode[^]*of Twin shows both arrays as synchronized\.' 'done'/],
+    ['the steps for 2008, which has no cmdlets', pair.replace('2022', '2008'), 'site East', /# Shut down A\.[^]*# Shut down Box, and turn off site East\.[^]*# Turn on site East\./],
   ])('say %s', (_, design, element, expected) => {
     expect(checklistFor(design, element)).toMatch(expected);
   });

@@ -77,8 +77,8 @@ describe('the answers of Plan Maintenance', () => {
 
   // prettier-ignore
   it.each([
-    [smallDesign(3, splitMemory), 'First move live: V3 from H2 to H3, then V1 from H1 to H2.'],
-    [smallDesign(3, splitMemory), 'Move back live: V1 from H2 to H1, then V3 from H3 to H2.'],
+    [smallDesign(3, splitMemory), 'Move V3 to H3, then V1 to H2, and drain H1'],
+    [smallDesign(3, splitMemory), 'Move V1 to H1, then V3 to H2'],
     [smallDesign(2, ['8@H1']), '22:00 Drain H1: 1 VM, 8 GB: V1 to H2.'],
     [smallDesign(2, ['8@H1']).replace('owner', 'priority = low  owner'), 'V1 (saved) to H2. Saving and restoring V1 take 3 min 27 s.'],
     [smallDesign(2, [], 'virtual_machine P { host = H1  memory = 8GB }'), 'Saving P takes 1 min 43 s.'],
@@ -148,11 +148,11 @@ describe('the plan for an element', () => {
     const { instructions = [] } = viewOf(rooms, north).steps[0] ?? {};
     const work = instructions.filter(({ isWork }) => isWork);
     expect(work.map(({ text, day }) => [text, day])).toEqual([
-      ['Turn off site North', ''],
+      ['Shut down NAS and DC1, then SW1, and turn off site North', ''],
       ['Turn on site North', '+1 day'],
     ]);
     expect(instructions.filter(({ day }) => day !== '')).toHaveLength(1);
-    expect(instructions[0]).toMatchObject({ time: '22:00', text: 'Shut down RDS' });
+    expect(instructions[0]).toMatchObject({ time: '22:00', text: 'Remove the witness' });
   });
 });
 

@@ -1,19 +1,26 @@
-/** Moves roles that cannot move live. A saved state cannot be restored on other processors, so such a move is a restart. */
+/** Moves roles with the least interruption. A saved state cannot be restored on other processors, so such a move is a restart. */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
 import { ownProviders } from '../../model/needs/storage';
 import { machinesOf } from '../../model/owners';
+import { canContinueOn } from '../../model/processors';
 import { nameInSlot } from '../../run/input';
+import { freeMemoryIn, groupMemoryMb, ownerIn } from '../placement/snapshot';
+import type { Measures } from './measures';
+import type { MemoryMove } from './memory-moves';
 import { runsMachines, tryMove } from './moves';
 import { perform, type PlanRun } from './plan-run';
 import type { HostUpdate } from './step';
 import { startActionsOf, stopTogether, waitForStart } from './stop-and-start';
 
 /** Without a target, the cluster selects one. */
-export function needsRestartToMove(run: PlanRun, group: Group, target?: ClusterNode): boolean {
+export function needsRestartToMove({ nodes }: Cluster, run: PlanRun, group: Group, target?: ClusterNode): boolean {
   const to = run.targetOfMove(group, target?.name);
-  return to !== undefined && runsMachines(run, group) && !run.canRestoreOn(group, to);
+  const from = nodes.get(ownerIn(run.state, group));
+  return (
+    from !== undefined && to !== undefined && runsMachines(run, group) && !canContinueOn(machinesOf(group), from, to)
+  );
 }
 
 /** Checks whether other roles or virtual machines have their files on a share of this role. */
@@ -25,7 +32,7 @@ function servesFiles(cluster: Cluster, group: Group): boolean {
 
 /** Moves a role by a quick migration, or else shuts it down, moves it and starts it. No role is restarted under the files of others. */
 export function tryOfflineMove(cluster: Cluster, run: PlanRun, group: Group, target?: ClusterNode): boolean {
-  if (!needsRestartToMove(run, group, target)) return tryMove(run, group, ['quick'], target);
+  if (!needsRestartToMove(cluster, run, group, target)) return tryMove(run, group, ['quick'], target);
   if (servesFiles(cluster, group)) return false;
   const to = run.targetOfMove(group, target?.name);
   stopTogether(run, [group]);
@@ -40,6 +47,24 @@ export function tryOfflineMove(cluster: Cluster, run: PlanRun, group: Group, tar
 
 export function tryAnyMove(cluster: Cluster, run: PlanRun, group: Group, target?: ClusterNode): boolean {
   return tryMove(run, group, ['live'], target) || tryOfflineMove(cluster, run, group, target);
+}
+
+/**
+ * Performs planned moves one after the other, unless the load balancer has made them needless or impossible. A plain drain
+ * restarts nothing for them. Returns those that were made.
+ */
+export function performMoves(
+  cluster: Cluster,
+  run: PlanRun,
+  { isPlainDrain }: Measures,
+  moves: readonly MemoryMove[],
+): readonly MemoryMove[] {
+  return moves.filter(({ group, from, to }) => {
+    const freeMb = freeMemoryIn(cluster, run.state).find(({ node }) => node === to)?.mb ?? 0;
+    if (ownerIn(run.state, group) !== from.key || freeMb < groupMemoryMb(group)) return false;
+    const restarts = !isPlainDrain && needsRestartToMove(cluster, run, group, to);
+    return restarts ? tryOfflineMove(cluster, run, group, to) : tryMove(run, group, ['live'], to);
+  });
 }
 
 /** Returns the names of the roles that a step shuts down only to move them. */
