@@ -39,7 +39,7 @@ function onEachNode(change: string): string {
 }
 
 function restarted(to: string): string {
-  return `guest Shop off, offline Shop, quick move Shop to ${to}, online Shop`;
+  return `guest Shop off, offline Shop, quick move Shop to ${to}, online Shop, 'up'`;
 }
 
 function failedOver(to: string): string {
@@ -78,7 +78,7 @@ const cases: readonly (readonly [name: string, design: string, of: string, lab: 
   ['shuts down a virtual machine outside the cluster', `${pair}virtual_machine Own { host = A  memory = 1GB }`, 'node A', {}, "'accept', 'begin', guest Own off, pause A, drain A, shut down A, 'on', guest Own on, resume A Immediate"],
   ['starts a domain controller before its cluster', `${pair.replace('[AD]', '[Own]')}virtual_machine Own { host = A  memory = 1GB }`, 'cluster', {}, "'accept', 'begin', 'done', guest Shop off, offline Shop, guest Own off, stop cluster, shut down A, shut down B, 'off', 'on', 'on', guest Own on, 'up', online Shop"],
   ['starts volumes before the roles of a paused node', pair.replace('node A {', '$& state = paused'), 'storage SAN', { states: { A: 'Paused' } }, "'accept', 'begin', guest Shop off, offline Shop, offline Data, 'off', 'on', online Data, resume A NoFailback, online Shop, pause A"],
-  ['does not restart a virtual machine that is back already', otherProcessors, 'node A', { answers: ['resume', 'on'] }, "'resume', 'on', online Shop"],
+  ['does not restart a virtual machine that is back already', otherProcessors, 'node A', { answers: ['resume', 'on', 'up'] }, "'resume', 'on', online Shop, 'up'"],
   ['restarts a virtual machine to move it to other processors', otherProcessors, 'node A', {}, `'begin', pause A, ${restarted('B')}, drain A, shut down A, 'on', resume A Immediate, ${restarted('A')}`],
   ['moves the role of a guest cluster off a member that it stops', guests, 'node A', { guests: { roles: [{ name: 'Print', owner: 'G1' }] } }, "'accept', 'begin', 'done', Print to G2, guest G1 off, offline G1, pause A, drain A, shut down A, 'on', resume A Immediate, online G1, 'up'"],
   ['does what 2008 R2 can', pair.replace('2022', '2008R2'), 'site East', {}, `'begin', vote of A 0, no witness, pause A, move Shop to B, stop A, shut down A, 'off', 'on', resume A, move Shop to A, ${witness}, vote of A 1`],

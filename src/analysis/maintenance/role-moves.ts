@@ -6,6 +6,7 @@ import { ownProviders } from '../../model/needs/storage';
 import { machinesOf } from '../../model/owners';
 import { canContinueOn } from '../../model/processors';
 import { nameInSlot } from '../../run/input';
+import { sumBy } from '../../util/arrays';
 import { freeMemoryIn, groupMemoryMb, ownerIn } from '../placement/snapshot';
 import type { Measures } from './measures';
 import type { MemoryMove } from './memory-moves';
@@ -30,18 +31,28 @@ function servesFiles(cluster: Cluster, group: Group): boolean {
   return users.some((user) => ownProviders(cluster, user).some((provider) => own.has(provider)));
 }
 
+function countNlbHosts({ nlbClusters }: Cluster, { state }: PlanRun): number {
+  return sumBy(nlbClusters.all, ({ name }) => Number(state.get('nlb_cluster', name, 'present')));
+}
+
+/** The next role to restart may be the only other one with the same service. `nlbHosts`: how many served before. */
+function waitUntilServing(cluster: Cluster, run: PlanRun, group: Group, nlbHosts: number): void {
+  const workloads = machinesOf(group).flatMap((machine) => machine.workloads);
+  waitForStart(run, [group]);
+  run.wait(() => workloads.every(({ name }) => run.state.get('workload', name, 'state') !== 'starting'));
+  run.wait(() => countNlbHosts(cluster, run) >= nlbHosts);
+}
+
 /** Moves a role by a quick migration, or else shuts it down, moves it and starts it. No role is restarted under the files of others. */
 export function tryOfflineMove(cluster: Cluster, run: PlanRun, group: Group, target?: ClusterNode): boolean {
   if (!needsRestartToMove(cluster, run, group, target)) return tryMove(run, group, ['quick'], target);
   if (servesFiles(cluster, group)) return false;
   const to = run.targetOfMove(group, target?.name);
+  const presentBefore = countNlbHosts(cluster, run);
   stopTogether(run, [group]);
   const hasMoved = tryMove(run, group, ['quick'], to);
   perform(run, startActionsOf(cluster, group));
-  // The next role may be the only other one with the same service.
-  waitForStart(run, [group]);
-  const workloads = machinesOf(group).flatMap((machine) => machine.workloads);
-  run.wait(() => workloads.every(({ name }) => run.state.get('workload', name, 'state') !== 'starting'));
+  waitUntilServing(cluster, run, group, presentBefore);
   return hasMoved;
 }
 

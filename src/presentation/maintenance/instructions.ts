@@ -165,10 +165,8 @@ function describeMoves(part: Part): Words {
 }
 
 function describeRestarts(part: Part): Words {
-  const how =
-    namesIn(part.actions, 'GROUP').length === 1
-      ? 'Shut it down, move it, and start it.'
-      : 'Shut one down, move it, start it, and wait until it serves.';
+  const it = namesIn(part.actions, 'GROUP').length === 1 ? 'it' : 'one';
+  const how = `Shut ${it} down, move it, start it, and wait until it serves.`;
   return [`Move ${formatMoves(part)}, with a restart`, `The processors differ. ${how}`];
 }
 

@@ -88,7 +88,7 @@ const explanations: Readonly<Record<InterruptionReason, string>> = {
   device: 'A virtual machine with an assigned device cannot move live: it is shut down, and starts on the other node.',
   restarted: 'A virtual machine cannot continue on other processors: it is shut down, and starts on the other node.',
   saved: 'A role with other resources than virtual machines and disks cannot move live: it goes offline to move.',
-  member: 'A role of a guest cluster stops with its virtual machine. An NLB cluster stops if too few members are left.',
+  member: 'A role of a guest cluster stops with its virtual machine.',
   moved: 'Roles without virtual machines cannot move live: they go offline, and come online on the other node.',
   // Last, so that it never explains an outage that the plan causes.
   not_running: 'The outage is there before the plan begins.',
@@ -127,6 +127,7 @@ export function explanationOf(cluster: Cluster, alike: readonly [PlannedOutage, 
   if (interruption.isSpareController)
     return 'A domain controller that is not clustered is off with its node. Another one serves meanwhile.';
   if (why === 'stuck') return describeStuck(service);
+  if (why === 'member' && service.kind === 'nlb_cluster') return 'An NLB cluster stops if too few members are left.';
   if (why === 'member' && losesGuestQuorum(interruption))
     return 'A guest cluster loses quorum if too many members are interrupted together, or a member and its witness.';
   if (why === 'saved' && lacksDomainForLiveMigration(cluster))

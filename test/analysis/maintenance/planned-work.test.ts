@@ -251,6 +251,14 @@ describe('a virtual machine on a node with other processors', () => {
     expect(plan.applications).toMatchObject([{ name: 'Web', outages: [] }]);
   });
 
+  it('only restarts when the one before it is back in its NLB cluster', () => {
+    const plan = planFor(
+      mixed(machine('A', 'N1', 8), machine('B', 'N1', 8), 'nlb_cluster Web { members = [A, B] }'),
+      'node N1',
+    );
+    expect(namesOf(plan.interrupted.map(({ service }) => service))).toBe('A B');
+  });
+
   it('moves live if a lower priority can restart instead', () => {
     const roles = [machine('High', 'N3', 40, 'priority = high'), machine('Low', 'N1', 40, 'priority = low')];
     const plan = planFor(mixed('node N3 { processor_vendor = amd }', ...roles), 'node N3');
