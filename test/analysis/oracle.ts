@@ -1,5 +1,5 @@
 /** The definition of *survives*, written a second time on plain `simulate`, without the analyses and their shortcuts. */
-import type { Fault } from '../../src/analysis/failures/faults';
+import { writeArray, type Fault } from '../../src/analysis/failures/faults';
 import { obstacleDuring } from '../../src/analysis/failures/losses';
 import { inputOfActions } from '../../src/cli/commands/common';
 import type { Cluster } from '../../src/model/cluster';
@@ -9,9 +9,10 @@ import { endState } from '../../src/run/state';
 import type { Run, Subject } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 
-function actionOf({ kind, name, adapter, sites }: Fault, minute: number): string {
+function actionOf({ kind, name, adapter, array, sites }: Fault, minute: number): string {
   if (sites) return `${minute}m disconnect site ${sites.join(' from site ')}`;
   if (adapter) return `${minute}m fail adapter ${adapter.name} on node ${adapter.node}`;
+  if (array) return `${minute}m fail ${writeArray(array)}`;
   return `${minute}m fail ${kind} ${kind === 'witness' ? '' : name}`;
 }
 
