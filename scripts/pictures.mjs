@@ -110,7 +110,7 @@ const windows = {
     await page.keyboard.press('Control+b');
     // A hover wraps its message, and the list of problems does not.
     await runCommand(page, 'Show or Focus Hover');
-    await page.locator('.monaco-hover').getByText('Quick Fix').waitFor();
+    await page.locator('.monaco-hover').getByRole('button', { name: 'Quick Fix' }).waitFor();
   },
   'docs/images/wizard': async (page) => {
     await page.setViewportSize({ width: 1100, height: 560 });
