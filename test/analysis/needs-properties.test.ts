@@ -11,6 +11,7 @@ import { listSingleFaults } from '../../src/analysis/tolerance/single-faults';
 import { checkDesign } from '../../src/checks/check';
 import type { Cluster } from '../../src/model/cluster';
 import { faultKinds } from '../../src/model/kinds';
+import { describeArray, findArray } from '../../src/model/mirrors';
 import { failsWith } from '../../src/model/needs/failures';
 import { areNeedsMet, type NeededElement } from '../../src/model/needs/needs';
 import { carriesClients } from '../../src/model/networks';
@@ -101,8 +102,12 @@ describe('the description of needs', () => {
       const about = findings
         .filter(({ code }) => code === 'design/single-point-of-failure' || code === 'storage/site-missing')
         .map(({ message }) => message);
-      const isUnnamed = ({ name, sites }: Fault): boolean =>
-        !about.some((message) => new RegExp(`\\b${sites?.join(' and ') ?? name}\\b`).test(message));
+      const wordsFor = ({ key, name, sites }: Fault): string => {
+        const array = findArray(design.cluster, key);
+        return array ? describeArray(array) : (sites?.join(' and ') ?? name);
+      };
+      const isUnnamed = (fault: Fault): boolean =>
+        !about.some((message) => new RegExp(`\\b${wordsFor(fault)}\\b`, 'i').test(message));
       const unnamed = results
         .filter(({ fault, lost }) => lost.length > 0 && isUnnamed(fault))
         .map(({ fault }) => fault);
