@@ -140,6 +140,13 @@ describe('a saved run', () => {
   });
 });
 
+it('a saved run without a start shows a mirror as online, although it does not name its arrays and their nodes', () => {
+  const mirrored = `network Sync { role = none }\n${design.replace('storage SAN', '$& { mirrored = [N1, N2]  networks = [Sync] }')}`;
+  const original = runOf(mirrored, 'at 0s disconnect node N3 from network Sync');
+  const shown = reopened(original, mirrored.replace('owner = N2', 'owner = N1'), withoutStart);
+  expect(shownAt(shown, original[1].events.length)['storage SAN']).toBe('online');
+});
+
 /** Gives the `owner` and `host` attributes of a design other nodes. */
 function withOtherOwners(text: string, choices: readonly number[]): string {
   const { nodes } = clusterOf(text);

@@ -196,7 +196,7 @@ export class InfrastructureStates {
 
   #lacksCopies(storage: Storage): boolean {
     const arrays = mirrorOf(this.#moment.cluster, storage.key)?.arrays;
-    if (arrays) return arrays.some((array) => this.mirrors.arrayState(array) !== 'online');
+    if (arrays) return arrays.some((array) => !['online', notRecorded].includes(this.mirrors.arrayState(array)));
     if (!isPool(storage)) return false;
     return serversOf(this.#moment.cluster, storage).servers.some((node) => {
       const { missing, isInMaintenanceMode, isOutdated } = this.pools.drivesOf(storage, node);
@@ -216,7 +216,8 @@ export class InfrastructureStates {
   /** Whether the cluster runs, but only nodes outside it can use a storage. */
   #isOnOtherSide(storage: Storage): boolean {
     const { all } = this.#moment.cluster.nodes;
-    const members = all.filter((node) => serviceLevels[this.nodeState(node)] === 'available');
+    // A node that a saved run has not recorded can be a member.
+    const members = all.filter((node) => isWorking(statusFor(this.nodeState(node))));
     const canUse = (node: ClusterNode): boolean => this.#canUse(node, storage);
     return members.length > 0 && !members.some(canUse) && all.some(canUse);
   }
