@@ -19,6 +19,19 @@ function depthOf(box: number, arrows: Arrows, limit: number): number {
   return limit;
 }
 
+/** Returns the boxes of a cycle from which no arrow leads to another of these boxes. They reach the fewest. */
+function lowestCycle(boxes: ReadonlySet<number>, arrows: Arrows): readonly number[] {
+  const countReached = (start: number): number => {
+    const reached = new Set([start]);
+    // The loop also visits what it adds.
+    for (const box of reached) for (const { from, to } of arrows) if (from === box && boxes.has(to)) reached.add(to);
+    return reached.size;
+  };
+  const counts = new Map([...boxes].map((box) => [box, countReached(box)]));
+  const fewest = Math.min(...counts.values());
+  return [...boxes].filter((box) => counts.get(box) === fewest);
+}
+
 /**
  * Returns the boxes of each layer, from the top. Layers are filled from the bottom, and a box that does not fit goes into
  * a higher one. Boxes with the longest chain above them are placed first, which keeps the graph low.
@@ -40,7 +53,7 @@ export function wrappedLayers(
   while (waiting.size > 0) {
     const ready = [...waiting].filter((box) => !arrows.some(({ from, to }) => from === box && waiting.has(to)));
     // In a cycle, no box is ready.
-    const layer = (ready.length > 0 ? ready : [...waiting]).slice(0, 1);
+    const layer = (ready.length > 0 ? ready : lowestCycle(waiting, arrows)).slice(0, 1);
     for (const box of ready.slice(1)) if (widthOf([...layer, box]) <= width) layer.push(box);
     for (const box of layer) waiting.delete(box);
     layers.unshift(layer);
