@@ -17,11 +17,11 @@ import { repeaterOf, type PlanRun } from './plan-run';
 import type { DrainedHost } from './step';
 import { controllerTargets, stopTargetOf, targetsNeededBy } from './stop-order';
 import { switchoversFor } from './switchovers';
-import { proberOf, targetsOf, tryMeasures, type Prober, type Trial } from './trial';
+import { proberOf, targetsOf, tryMeasures, type Prober, type MeasuresResult } from './try-measures';
 import { arraysThatHandOver, equipmentOf, nodesIn, type WorkElement } from './work-element';
 
-/** What a trial leaves unsolved, the gravest first. */
-function harmOf({ measures, losesData, down, lostNodes, interruptions }: Trial): readonly number[] {
+/** What a run leaves unsolved, the gravest first. */
+function harmOf({ measures, losesData, down, lostNodes, interruptions }: MeasuresResult): readonly number[] {
   return [Number(losesData), Number(measures.stopsCluster), down.length, lostNodes.length, interruptions];
 }
 
@@ -31,7 +31,7 @@ function measuresWithoutNodes(cluster: Cluster, basic: Measures): Measures {
   return { ...basic, stopsCluster: true, stops: [...targets].map((target) => ({ target, why: 'cluster_stops' })) };
 }
 
-/** A guest cluster that loses several members at once can keep quorum if they are shut down. Its roles wait for the next trial. */
+/** A guest cluster that loses several members at once can keep quorum if they are shut down. Its roles wait for the next attempt. */
 function stopsToTryFirst(cluster: Cluster, down: readonly Stop[]): readonly Stop[] {
   const targets = new Set(down.map(({ target }) => target));
   return down.filter(({ target }) => {
@@ -52,15 +52,15 @@ function measuresBesideMemory(cluster: Cluster, run: PlanRun, element: WorkEleme
   const others = cluster.nodes.all.filter((node) => node.values.state !== 'down' && !own.includes(node));
   const probe = proberOf(cluster, run, work_ms);
   if (others.length === 0) return withQuorumToStart(cluster, probe, measuresWithoutNodes(cluster, basic));
-  const tryWith = (more: Measures['nodes']): Trial => {
+  const tryWith = (more: Measures['nodes']): MeasuresResult => {
     const measures = { ...basic, nodes: [...basic.nodes, ...more] };
     return withQuorum(cluster, probe, { ...measures, switchovers: switchoversFor(cluster, run.state, measures) });
   };
   let best = tryWith([]);
   for (const more of nodesToTry(cluster, element, others, best.lostNodes)) {
     if (harmOf(best).every((figure) => figure === 0)) break;
-    const trial = tryWith(more);
-    if (largestFirstBy(harmOf)(best, trial) < 0) best = trial;
+    const tried = tryWith(more);
+    if (largestFirstBy(harmOf)(best, tried) < 0) best = tried;
   }
   return withQuorumToStart(cluster, probe, { ...best.measures, stops: stopsToTryFirst(cluster, best.down) });
 }
@@ -94,16 +94,20 @@ function providersAmong(cluster: Cluster, stops: readonly Stop[], down: readonly
   return stops.filter(({ target }) => providers.has(target));
 }
 
-/** Returns a trial in which members that are only cut off from clients keep running, if their votes save their guest cluster. */
-function withVotingMembers(cluster: Cluster, probe: Prober, { measures, down }: Trial): Trial | undefined {
+/** Returns a run in which members that are only cut off from clients keep running, if their votes save their guest cluster. */
+function withVotingMembers(
+  cluster: Cluster,
+  probe: Prober,
+  { measures, down }: MeasuresResult,
+): MeasuresResult | undefined {
   const needed = down
     .filter((stop) => isDownFor(stop, 'guest_quorum'))
     .flatMap(({ target }) => targetsNeededBy(cluster, target));
   const members = measures.stops.filter((stop) => isDownFor(stop, 'cut_off') && needed.includes(stop.target));
   if (members.length === 0) return undefined;
-  const trial = probe({ ...measures, stops: measures.stops.filter((stop) => !members.includes(stop)) });
+  const tried = probe({ ...measures, stops: measures.stops.filter((stop) => !members.includes(stop)) });
   const isMember = ({ target }: Stop): boolean => members.some((member) => member.target === target);
-  return trial.down.every(isMember) ? trial : undefined;
+  return tried.down.every(isMember) ? tried : undefined;
 }
 
 function hasLeftRolesBehind({ lackingMemory, leftBehind, stoppedFirst }: DrainedHost): boolean {
@@ -141,13 +145,13 @@ export function takeDownWithMeasures(
     const memory = needed.stopsCluster ? { stops: [], moves: [] } : planMemory(snapshot, needed, raised);
     const measures = { ...needed, stops: [...needed.stops, ...memory.stops], moves: namesTargets ? memory.moves : [] };
     // What is stopped for its memory can have the witness.
-    const trial = withQuorum(cluster, tryOnRun, measures);
-    const { run, drained, down } = trial;
+    const tried = withQuorum(cluster, tryOnRun, measures);
+    const { run, drained, down } = tried;
     // A drain selects its targets one by one, and can waste the memory that a later role needs.
     const triesTargets: boolean =
       !namesTargets && (hasLeftRolesBehind(drained) || hasRestartedNeedlessly(drained, memory));
     if (attempt === maxAttempts || (down.length === 0 && !triesTargets)) return { run, drained };
-    const voting = triesTargets ? undefined : withVotingMembers(cluster, tryOnRun, trial);
+    const voting = triesTargets ? undefined : withVotingMembers(cluster, tryOnRun, tried);
     if (voting) return voting;
     const controllers = raised.size === 0 ? missedControllers(cluster, memory, down) : new Map<StopTarget, number>();
     if (triesTargets) namesTargets = true;

@@ -4,7 +4,7 @@ import type { ClusterNode } from '../../model/elements';
 import { quorumSetup } from '../../model/quorum';
 import { leavingNodes, unchangedQuorum, type Measures, type QuorumMeasures } from './measures';
 import { startAndResume, switchOn } from './switch-on';
-import type { Prober, Trial } from './trial';
+import type { Prober, MeasuresResult } from './try-measures';
 
 function hasVote({ values }: ClusterNode): boolean {
   return values.node_weight !== 0;
@@ -36,17 +36,17 @@ function withEachChange(cluster: Cluster, measures: Measures): readonly Measures
 }
 
 /** Changes as little of the quorum as keeps it. If nothing does, the cluster is stopped in order. */
-export function withQuorum(cluster: Cluster, probe: Prober, measures: Measures): Trial {
+export function withQuorum(cluster: Cluster, probe: Prober, measures: Measures): MeasuresResult {
   const unchanged = probe(measures);
   if (!unchanged.losesQuorum) return unchanged;
   for (const changed of withEachChange(cluster, measures)) {
-    const trial = probe(changed);
-    if (!trial.losesQuorum) return trial;
+    const tried = probe(changed);
+    if (!tried.losesQuorum) return tried;
   }
   return probe({ ...measures, ...unchangedQuorum, switchovers: [], stopsCluster: true });
 }
 
-function formsAgain(cluster: Cluster, { run, drained, measures }: Trial): boolean {
+function formsAgain(cluster: Cluster, { run, drained, measures }: MeasuresResult): boolean {
   startAndResume(cluster, run, drained, switchOn(cluster, run, measures, run.nextAction_ms), []);
   return run.state.get('cluster', cluster.name, 'state') === 'running';
 }
@@ -56,8 +56,8 @@ export function withQuorumToStart(cluster: Cluster, probe: Prober, measures: Mea
   const changes = measures.stopsCluster ? withEachChange(cluster, measures) : [];
   if (changes.length === 0) return measures;
   const starts = (candidate: Measures): boolean => {
-    const trial = probe(candidate);
-    return !trial.losesQuorum && formsAgain(cluster, trial);
+    const tried = probe(candidate);
+    return !tried.losesQuorum && formsAgain(cluster, tried);
   };
   return [measures, ...changes].find(starts) ?? measures;
 }

@@ -32,7 +32,7 @@ export function rolesToMoveBack(cluster: Cluster, run: PlanRun, stopped: Stopped
   const short = nodesShortOfMemory(cluster, run, stopped);
   if (short.length === 0) return [];
   const isOnShortNode = ([group]: RoleOnNode): boolean => short.includes(ownerOf(run.state, group));
-  // A role on another node comes last: it can only be in the way of one that has to leave.
+  // A role on another node comes last: it can only block one that has to leave.
   return [...stopped.owners]
     .filter(([group, owner]) => ownerOf(run.state, group) !== owner && runsMachines(run, group))
     .toSorted((left, right) => Number(isOnShortNode(right)) - Number(isOnShortNode(left)));

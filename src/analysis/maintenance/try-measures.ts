@@ -17,7 +17,7 @@ import { timeOff } from './switch-on';
 import { takeDown } from './take-down';
 
 /** What some measures leave unsolved when the work is about to end. */
-export interface Trial {
+export interface MeasuresResult {
   readonly measures: Measures;
   readonly run: PlanRun;
   readonly drained: DrainedHost;
@@ -57,7 +57,7 @@ function stopsForOutages(cluster: Cluster, outages: readonly Outage[], run: Run)
 }
 
 /** Carries measures out, and lets the time of the work pass. */
-export function tryMeasures(cluster: Cluster, run: PlanRun, measures: Measures, work_ms: number): Trial {
+export function tryMeasures(cluster: Cluster, run: PlanRun, measures: Measures, work_ms: number): MeasuresResult {
   const drained = takeDown(cluster, run, measures);
   const result = run.resultAt(drained.drained_ms + timeOff(measures, work_ms) - 1);
   const stopped = new Set(measures.stops.map(({ target }) => target));
@@ -83,12 +83,12 @@ export function tryMeasures(cluster: Cluster, run: PlanRun, measures: Measures, 
   };
 }
 
-export type Prober = (measures: Measures) => Trial;
+export type Prober = (measures: Measures) => MeasuresResult;
 
 /** So much memory that no role lacks any, in bytes. */
 const ampleMemory = 2 ** 50;
 
-/** Tries measures on the present placement with ample memory, so that a lack of memory hides no other cause. */
+/** Tries measures on the current placement with ample memory, so that a lack of memory hides no other cause. */
 export function proberOf(cluster: Cluster, { state }: PlanRun, work_ms: number): Prober {
   const placed = withOwners(cluster, (group) => cluster.nodes.get(ownerIn(state, group)));
   const ample = withNodeValues(placed, ({ values }) => ({ ...values, memory: ampleMemory }));
