@@ -110,10 +110,6 @@ function withVotingMembers(
   return tried.down.every(isMember) ? tried : undefined;
 }
 
-function hasLeftRolesBehind({ lackingMemory, leftBehind, stoppedFirst }: DrainedHost): boolean {
-  return lackingMemory.length > 0 || leftBehind.some((group) => !stoppedFirst.includes(group));
-}
-
 /** Checks whether a virtual machine was restarted on other processors, although it could keep running on its planned target. */
 function hasRestartedNeedlessly(drained: DrainedHost, { moves }: MemoryPlan): boolean {
   const restarted = drained.moves.filter(({ mode }) => mode === 'restarted');
@@ -149,7 +145,7 @@ export function takeDownWithMeasures(
     const { run, drained, down } = tried;
     // A drain selects its targets one by one, and can waste the memory that a later role needs.
     const triesTargets: boolean =
-      !namesTargets && (hasLeftRolesBehind(drained) || hasRestartedNeedlessly(drained, memory));
+      !namesTargets && (drained.stuck.length > 0 || hasRestartedNeedlessly(drained, memory));
     if (attempt === maxAttempts || (down.length === 0 && !triesTargets)) return { run, drained };
     const voting = triesTargets ? undefined : withVotingMembers(cluster, tryOnRun, tried);
     if (voting) return voting;

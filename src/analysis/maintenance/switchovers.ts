@@ -1,6 +1,6 @@
 /** Finds the replicas that have to take over before an element and some nodes are switched off. */
 import type { Cluster } from '../../model/cluster';
-import type { Disk, Group, Storage } from '../../model/elements';
+import type { ClusterNode, Disk, Group, Storage } from '../../model/elements';
 import { failsWith } from '../../model/needs/failures';
 import { reaches } from '../../model/owners';
 import { availabilityGroupOf, storagesOf } from '../../model/replicas';
@@ -11,17 +11,19 @@ import { isPrimary } from './quorum-and-replicas';
 
 export function switchoversFor(cluster: Cluster, state: ClusterState, measures: Measures): readonly Switchover[] {
   const leaving = leavingNodes(measures);
-  const remaining = cluster.nodes.all.filter((node) => node.values.state === 'up' && !leaving.includes(node));
+  // A paused node keeps what it has, but takes nothing over.
+  const running = cluster.nodes.all.filter((node) => node.values.state !== 'down' && !leaving.includes(node));
+  const remaining = running.filter((node) => node.values.state === 'up');
   const { fault } = measures.element;
   const off = fault ? failsWith(cluster, fault).storages : [];
-  const remains = (storage: Storage): boolean =>
-    !off.includes(storage) && remaining.some((node) => reaches(node, storage));
+  const serves = (storage: Storage, nodes: readonly ClusterNode[]): boolean =>
+    !off.includes(storage) && nodes.some((node) => reaches(node, storage));
 
   const ofDisk = (disk: Disk): readonly Switchover[] => {
     const copies = storagesOf(cluster, disk);
     const from = copies.find(({ name }) => isPrimary(state, disk.name, name));
     const to = copies.find((copy) => copy !== from);
-    return from && to && !remains(from) && remains(to)
+    return from && to && !serves(from, running) && serves(to, remaining)
       ? [{ of: 'disk', name: disk.name, from: from.name, to: to.name }]
       : [];
   };

@@ -205,19 +205,31 @@ it('shuts one node of a virtual SAN down before the switch between both, so that
   expect([actionsOf(plan, 'shutdown node'), plan.dataAtRisk]).toEqual(['shutdown node N2', []]);
 });
 
-it('waits for a domain controller that has moved to another subnet, before the next live migration', () => {
-  const controller = machine('DC', 'N1', 4, 'priority = low').replace('memory =', 'reconnect_time = 5m  memory =');
-  const networks =
-    'site East\nsite West\nnetwork EastLAN { site = East }\nnetwork WestLAN { site = West }\nnetwork Link { role = cluster }';
-  const design = pair(
-    `${withCloud}  domain_controllers = [DC]`,
-    'site = East',
-    'site = West',
-    networks,
-    controller,
-    machine('M', 'N1', 8),
-  );
-  expect(planFor(design, 'node N1').steps[0]?.moves).toMatchObject([{ mode: 'live' }, { machine: 'M', mode: 'live' }]);
+it.each(['priority = low', 'priority = high'])(
+  'waits for a domain controller with %s that has moved to another subnet',
+  (priority) => {
+    const controller = machine('DC', 'N1', 4, priority).replace('memory =', 'reconnect_time = 5m  memory =');
+    const networks =
+      'site East\nsite West\nnetwork EastLAN { site = East }\nnetwork WestLAN { site = West }\nnetwork Link { role = cluster }';
+    const design = pair(
+      `${withCloud}  domain_controllers = [DC]  maximum_parallel_migrations = 1`,
+      'site = East',
+      'site = West',
+      networks,
+      controller,
+      machine('M', 'N1', 8),
+    );
+    expect(planFor(design, 'node N1').steps[0]?.moves).toMatchObject([
+      { mode: 'live' },
+      { machine: 'M', mode: 'live' },
+    ]);
+  },
+);
+
+it('leaves a replica alone whose source only has a paused node', () => {
+  const storages = 'server Other\nstorage Source { nodes = [N1] }\nstorage Copy { nodes = [N2] }';
+  const design = pair(withCloud, 'state = paused', '', storages, 'disk D { storage = Source  replica Copy }');
+  expect(actionsOf(planFor(design, 'server Other'), 'switch over')).toBe('');
 });
 
 it('resumes a paused node to take its roles back, and pauses it again', () => {
