@@ -11,7 +11,7 @@ import type { Cluster } from '../../model/cluster';
 import { collectionOf } from '../../model/collection';
 import type { Design } from '../../model/design';
 import { isAvailabilityGroup, type ClusterNode, type Group, type Resource, type Scenario } from '../../model/elements';
-import { arraysOf, mirrorOf, mirrorsOf } from '../../model/mirrors';
+import { arraysOf, isPreferredArrayUnknown, mirrorOf, mirrorsOf, type Mirror } from '../../model/mirrors';
 import { filePathsOf, providersOfPath } from '../../model/needs/storage';
 import { networkOfAddress } from '../../model/networks';
 import { nodesThatCanTake } from '../../model/owners';
@@ -186,19 +186,22 @@ function mirrorUsers(cluster: Cluster, isDeleted: (place: Place) => boolean, nee
   });
 }
 
-/** The places of `mirrored = true` follow from the nodes. They are written out if the other nodes would imply others. */
-function keepArraysInPlace(cluster: Cluster, isDeleted: (place: Place) => boolean): readonly Edit[] {
+/** The places of `mirrored = true` follow from the nodes. Returns the mirrors for which the other nodes imply others. */
+function mirrorsThatWouldMove(cluster: Cluster, isDeleted: (place: Place) => boolean): readonly Mirror[] {
   const implied = mirrorsOf(cluster).filter(
     ({ storage }) => storage.values.mirrored === true && !isDeleted(placeOf(storage)),
   );
   if (implied.length === 0) return [];
   const remaining = { ...cluster, nodes: collectionOf(cluster.nodes.all.filter((node) => !isDeleted(placeOf(node)))) };
-  return implied.flatMap(({ storage, arrays }) => {
+  return implied.filter(({ storage, arrays }) => {
     const later = mirrorOf(remaining, storage.key)?.arrays;
-    const names = arrays.flatMap(({ place }) => (place ? writeName(place.name) : []));
-    const wouldMove = arrays.some(({ place }, index) => place && place !== later?.[index]?.place);
-    return wouldMove ? withValues(storage, { mirrored: `[${names.join(', ')}]` }) : [];
+    return arrays.some(({ place }, index) => place && place !== later?.[index]?.place);
   });
+}
+
+function writePlaces({ storage, arrays }: Mirror): readonly Edit[] {
+  const names = arrays.flatMap(({ place }) => (place ? writeName(place.name) : []));
+  return withValues(storage, { mirrored: `[${names.join(', ')}]` });
 }
 
 /** Returns those whose paths name a deleted computer or share. What they need is added to `needed`. */
@@ -366,7 +369,8 @@ export function deleteElements(design: Design, elements: readonly BlockAt[]): De
   const hasOtherCopies = [...cluster.replications.all, ...cluster.backups.all].some(
     (copy) => !isDeleted(placeOf(copy)),
   );
-  const edits = [...deleted.map((one) => removeBlock(design, one)), ...keepArraysInPlace(cluster, isDeleted)];
+  const moving = mirrorsThatWouldMove(cluster, isDeleted);
+  const edits = [...deleted.map((one) => removeBlock(design, one)), ...moving.flatMap(writePlaces)];
   for (const mention of mentions) {
     const { item, blocks, declaration, places } = mention;
     const [[top], [place]] = [blocks, places];
@@ -396,6 +400,12 @@ export function deleteElements(design: Design, elements: readonly BlockAt[]): De
     return {
       refused: `${cannot(names)}: ${names.length > 1 ? 'they are' : 'it is'} needed by ${formatSome(distinct(users))}.`,
     };
+  }
+  // A list of places also says which array is preferred, and only the user knows that.
+  const undecided = moving.find(isPreferredArrayUnknown)?.storage.name;
+  if (undecided !== undefined) {
+    const remedy = "Name their places in 'mirrored', the preferred one first.";
+    return { refused: `${cannot(chosen)}: the nodes say where the arrays of ${undecided} are. ${remedy}` };
   }
   const also = distinct(dependents.map(({ block }) => nameOf(block)));
   const summary = `Deleted ${formatList([formatSome(chosen), ...(also.length > 0 ? [formatSome(also)] : [])])}.`;

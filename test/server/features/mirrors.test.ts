@@ -106,6 +106,12 @@ it.each([
   ['mirrored = true', 'node:B1', 'mirrored = [A, B]'],
   ['mirrored = true', 'node:A1', 'mirrored = [A, B]'],
   ['mirrored = true', 'node:A2', 'mirrored = true'],
+  ['mirrored = true  arbiter = none', 'node:A2', 'mirrored = true  arbiter = none'],
+  [
+    'mirrored = true  arbiter = none',
+    'node:B1',
+    "B1 cannot be deleted: the nodes say where the arrays of SAN are. Name their places in 'mirrored', the preferred one first.",
+  ],
 ])('with %s, deleting %s: %s', (mirror, element, expected) => {
   const before = designOf(design(mirror));
   const deletion = deleteElements(before, present(findElement(before.cluster, element)));
