@@ -105,13 +105,8 @@ export type FindingsOfRules = ReadonlyMap<Rule, readonly Finding[]>;
 
 /** Combines what a rule found with the code and severity of the rule. */
 function completeFinding(rule: Rule, found: Found): Finding {
-  return {
-    ...found,
-    code: rule.code,
-    severity: found.severity ?? rule.severity,
-    related: found.related ?? [],
-    fixes: found.fixes ?? [],
-  };
+  // If the spread comes first, V8 gives each object a shape of its own, and reading thousands of them gets slow.
+  return { severity: rule.severity, related: [], fixes: [], ...found, code: rule.code };
 }
 
 /** Runs rules on one declaration. Undefined if there are no findings, as in most declarations. */

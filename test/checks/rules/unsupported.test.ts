@@ -1,6 +1,6 @@
 /** What Microsoft does not support: roles without a domain, files in a root, and storage on the Standard edition. */
 import { expect, it } from 'vitest';
-import { findingsOf } from '../support';
+import { findingOf, findingsOf, fixed } from '../support';
 
 function messagesOf(code: string, text: string): readonly string[] {
   return findingsOf(text).findings.flatMap((finding) => (finding.code === code ? finding.message : []));
@@ -33,6 +33,21 @@ it.each([
 ])('the file %s has %i findings about a root', (path, count) => {
   const text = `cluster C\n${nodes}\ngroup V { virtual_machine V { memory = 1GB  vhd "${path}" } }`;
   expect(messagesOf('storage/files-in-root', text)).toHaveLength(count);
+});
+
+it('reports the files in a root of several virtual machines once, with a fix for all', () => {
+  const design = (folderOf: (name: string) => string): string => {
+    const roles = ['V', 'W'].map(
+      (name) => `group ${name} { virtual_machine ${name} { memory = 1GB  vhd "F:\\${folderOf(name)}${name}.vhdx" } }`,
+    );
+    return ['cluster C', nodes, ...roles].join('\n');
+  };
+  const inRoot = design(() => '');
+  expect(messagesOf('storage/files-in-root', inRoot)).toEqual([
+    'Virtual machines have files in the root of a drive or share, where Hyper-V does not support them.',
+  ]);
+  const { document, finding } = findingOf(inRoot, 'storage/files-in-root');
+  expect(finding.fixes.map((fix) => fixed(document, fix))).toEqual([design((name) => `${name}\\`)]);
 });
 
 const pool = 'storage P { kind = storage_spaces_direct }';

@@ -14,25 +14,34 @@ const fileInRoot = /^(?:[a-z]:|\\\\[^\\]+\\[^\\]+)\\[^\\]+$/i;
 const folderName = /^[^<>:"/\\|?*]*[^<>:"/\\|?*. ]$/;
 
 /** Not preferred, because the user must move the files. */
-function moveToFolder({ name }: VirtualMachine, disks: readonly Vhd[]): readonly Fix[] {
+function moveToFolder({ name }: VirtualMachine, disks: readonly Vhd[], title: string): readonly Fix[] {
   if (!folderName.test(name)) return [];
   const edits = disks.map(({ path: { text, place } }) => {
     const end = text.lastIndexOf('\\');
     return { place, newText: writeString(`${text.slice(0, end)}\\${name}${text.slice(end)}`) };
   });
-  return [{ title: `Use the folder ${name} (move the files there first)`, preferred: false, edits }];
+  return [{ title: `${title} (move the files there first)`, preferred: false, edits }];
 }
 
 function inRoot(machine: VirtualMachine): readonly Found[] {
   const disks = machine.vhds.filter(({ path }) => fileInRoot.test(path.text));
   const [first] = disks;
   if (!first) return [];
+  const { text, place } = first.path;
+  const detail = 'Keep them in a folder.';
   return [
     {
-      message: `${first.path.text} is in the root of a drive or share, where Hyper-V does not support the files of ${machine.name}.`,
-      detail: 'Keep them in a folder.',
-      place: first.path.place,
-      fixes: moveToFolder(machine, disks),
+      message: `${text} is in the root of a drive or share, where Hyper-V does not support the files of ${machine.name}.`,
+      detail,
+      place,
+      fixes: moveToFolder(machine, disks, `Use the folder ${machine.name}`),
+      cause: {
+        message: 'Virtual machines have files in the root of a drive or share, where Hyper-V does not support them.',
+        detail,
+        place,
+        affected: machine.name,
+        fixes: moveToFolder(machine, disks, 'Use a folder for each virtual machine'),
+      },
     },
   ];
 }
@@ -42,6 +51,5 @@ export const filesInRoot: DeclarationRule = {
   code: 'storage/files-in-root',
   severity: 'info',
   about: ['vhd'],
-  oncePerPlace: true,
   check: (bound) => ofEach(machinesIn(bound), inRoot),
 };
