@@ -99,7 +99,9 @@ describe('the figures of capacity', () => {
         `growth = ${growth}  free_space = ${free}  processors_per_core = ${perCore}  quorum`,
       );
       const design = designOf(text);
-      const need = runToEnd(new CapacityPlanner(design).nodes.hosts({})).verdict.title.slice(1);
+      // A second sentence of the title counts the open questions, which the side bar shows in another place.
+      const { title } = runToEnd(new CapacityPlanner(design).nodes.hosts({})).verdict;
+      const need = title.slice(1).replace(/\. \d+ questions? (?:is|are) open$/, '');
       const options = ['--growth', `${growth}`, '--free-space', `${free}`, '--per-core', `${perCore}`];
       const said = [
         runToEnd(capacitySummary(design.cluster)).sentence,
