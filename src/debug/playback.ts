@@ -38,7 +38,7 @@ export function playbackAt(recording: Recording, settings: LaunchSettings, wante
   const { events } = recording.run;
   const step = Math.min(Math.max(0, Math.trunc(wanted.step)), events.length);
   const event = events[step - 1];
-  const waiting_ms = wanted.isWaiting ? waitingTimeAfter(recording.run, step) : undefined;
+  const waiting_ms = wanted.isWaiting ? waitingTimeAfter(recording.design.cluster, recording.run, step) : undefined;
   return {
     recording,
     settings,

@@ -195,7 +195,13 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       const own = injectedEvent(next, action);
       if (own?.time_ms === time_ms) {
         const first = firstConsequence(next, own);
-        replaceRun(next, step, settings.stopAt === 'phase' ? phaseStop(next, { step: first - 1 }, 1) : { step: first });
+        replaceRun(
+          next,
+          step,
+          settings.stopAt === 'phase'
+            ? phaseStop(recording.design.cluster, next, { step: first - 1 }, 1)
+            : { step: first },
+        );
       } else replaceRun(next, step, { step, isWaiting });
       const said = own ? describeConsequences(next, own) : 'The run ends before that.';
       return settings.trace === undefined ? said : `${said}\n${savedRunEnds}`;
@@ -276,7 +282,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       const { action, input } = appendActions(design.cluster, run.input, written);
       simulateWith(input, done, (next) => {
         const step = (injectedEvent(next, action)?.id ?? 1) - 1;
-        replaceRun(next, step, phaseStop(next, { step }, 1));
+        replaceRun(next, step, phaseStop(design.cluster, next, { step }, 1));
       });
     },
     change: (change, done) => {

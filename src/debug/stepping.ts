@@ -118,13 +118,13 @@ export function stepTarget(
       return { step: 0 };
     case 'nextPhase':
     case 'previousPhase':
-      return phaseStop(run, position, direction);
+      return phaseStop(recording.design.cluster, run, position, direction);
     case 'nextLayer':
     case 'previousLayer':
       return layerStop(recording.design.cluster, run, position, direction);
     case 'next':
     case 'stepBack':
-      if (stopAt === 'phase') return phaseStop(run, position, direction);
+      if (stopAt === 'phase') return phaseStop(recording.design.cluster, run, position, direction);
       return { step: nearest(recording, from, direction, granularities[stopAt](recording)) };
   }
 }

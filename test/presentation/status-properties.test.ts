@@ -87,7 +87,7 @@ async function compareWithRuns(text: string) {
     const run = simulate(cluster, inputOfActions([`0s ${failure}`], '--at'));
     const rows = runToEnd(timelineRows(cluster, run));
     const untested = untestedServices(cluster, run);
-    for (const step of new Set(phasesOf(run).map(({ stop }) => stop))) {
+    for (const step of new Set(phasesOf(run, cluster).map(({ stop }) => stop))) {
       const inOutage = servicesInOutage(run, step);
       for (const { display, subject, shown, impression } of await readDisplays(cluster, run, rows, step)) {
         const service = subject && serviceOf(cluster, subject);

@@ -48,7 +48,7 @@ describe('the status', () => {
   it.each(rows)('in %s after “%s”, in phase %s: %s is %s', (design, action, phase, element = '', ...expected) => {
     const cluster = clusterOf(design === 'sql' ? twoSubnets : lab);
     const run = runOf(cluster, [`0s ${action}`]);
-    const statuses = statusesAt(cluster, run, phasesOf(run).at(Number(phase))?.stop);
+    const statuses = statusesAt(cluster, run, phasesOf(run, cluster).at(Number(phase))?.stop);
     const [kind, name = ''] = element.split(' ');
     const subject = subjectOf(kind as SubjectKind, name);
     const status = statuses.of(subject);

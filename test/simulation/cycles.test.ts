@@ -90,7 +90,8 @@ it('the origin of an event is the last of its causes', () => {
 });
 
 it('phases read each event only a few times, however long the chains of causes are', () => {
-  const run = runOf(clusterWith('1h'), faults, 300 * hour_ms);
+  const cluster = clusterWith('1h');
+  const run = runOf(cluster, faults, 300 * hour_ms);
   let reads = 0;
   const events = new Proxy(run.events, {
     get(all, key): unknown {
@@ -98,7 +99,7 @@ it('phases read each event only a few times, however long the chains of causes a
       return Reflect.get(all, key);
     },
   });
-  phasesOf({ ...run, events });
+  phasesOf({ ...run, events }, cluster);
   expect(reads).toBeLessThan(20 * run.events.length);
 });
 

@@ -51,7 +51,7 @@ export async function drawPhases(
     const source = sourceInRun(cluster, [], run, { step, state: historyOf(run).at(step) });
     const draw = async (width: number): Promise<Tree> =>
       imageOf(await drawDiagram(source, { view: 'overview', width, height }, layout));
-    const time_ms = isWaiting ? waitingTimeAfter(run, step) : eventOf(run.events, step)?.time_ms;
+    const time_ms = isWaiting ? waitingTimeAfter(cluster, run, step) : eventOf(run.events, step)?.time_ms;
     drawn.push({
       ...phase,
       number,

@@ -27,13 +27,16 @@ interface ComparedRun {
 /** Maximum number of outages to list. The rest is only counted. */
 const maxOutages = 200;
 
-type ShownPosition = RunPosition & { readonly run: Run; readonly time_ms: number };
+type ShownPosition = RunPosition & ComparedRun & { readonly time_ms: number };
 
 /** Returns where another run is at the same time: at its result, at the same event, or in its last phase up to then. */
-function alignedPosition({ run, step, isWaiting, time_ms }: ShownPosition, other: Run): RunPosition {
+function alignedPosition(
+  { run, step, isWaiting, time_ms }: ShownPosition,
+  { design, run: other }: ComparedRun,
+): RunPosition {
   if (step === run.events.length) return { step: other.events.length };
   if (step <= sharedSteps(run, other)) return { step, isWaiting };
-  const phase = phasesOf(other).findLast(
+  const phase = phasesOf(other, design.cluster).findLast(
     ({ stop, waiting_ms }) => (waiting_ms ?? eventOf(other.events, stop)?.time_ms ?? 0) <= time_ms,
   );
   return { step: phase?.stop ?? 0, isWaiting: phase?.waiting_ms !== undefined };
@@ -41,9 +44,9 @@ function alignedPosition({ run, step, isWaiting, time_ms }: ShownPosition, other
 
 /** Returns where a switch to the other run leads. That run keeps its step as long as the shown one is aligned with it. */
 export function positionAfterSwitch(shown: ShownPosition, other: ShownPosition): RunPosition {
-  const aligned = alignedPosition(other, shown.run);
+  const aligned = alignedPosition(other, shown);
   const isAligned = aligned.step === shown.step && Boolean(aligned.isWaiting) === Boolean(shown.isWaiting);
-  return isAligned ? { step: other.step, isWaiting: other.isWaiting } : alignedPosition(shown, other.run);
+  return isAligned ? { step: other.step, isWaiting: other.isWaiting } : alignedPosition(shown, other);
 }
 
 /** The outages of a run, by kind and name of the element. */

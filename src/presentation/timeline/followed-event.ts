@@ -13,7 +13,7 @@ import { phasesOf } from './phases';
  * action has not affected them, the next one of the result takes their place. Undefined if no phase stops at the step.
  */
 export function followedEvent(cluster: Cluster, run: Run, step: number, selected?: string): TraceEvent | undefined {
-  const phase = phasesOf(run).find(({ stop }) => stop === step);
+  const phase = phasesOf(run, cluster).find(({ stop }) => stop === step);
   if (!phase) return undefined;
   const events = run.events.slice(phase.episode.first - 1, step);
   const latest = new Map(

@@ -99,7 +99,9 @@ function layersOfEpisode(cluster: Cluster, run: Run, phases: readonly [Phase, ..
   const [{ episode }] = phases;
   const timeOf = (step: number): number => eventOf(run.events, step)?.time_ms ?? 0;
   // Stepping begins at the stop of the first phase.
-  const starts = startsIn(cluster, run, episode).filter(({ event }) => event.id > (phasesOf(run)[0]?.stop ?? 0));
+  const starts = startsIn(cluster, run, episode).filter(
+    ({ event }) => event.id > (phasesOf(run, cluster)[0]?.stop ?? 0),
+  );
   if (starts.length === 0) return [];
   const byRole = groupBy(starts, ({ role }) => role);
   // A phase reports a detection or a move before any layer that follows from it is shown.
@@ -113,14 +115,14 @@ function layersOfEpisode(cluster: Cluster, run: Run, phases: readonly [Phase, ..
     .map((time_ms) => countWhile(episode.last, (index) => timeOf(index + 1) <= time_ms))
     .sort((one, other) => one - other);
   return stops.flatMap((stop, index) => {
-    const before = Math.max(stops[index - 1] ?? 0, phaseStop(run, { step: stop }, -1).step);
+    const before = Math.max(stops[index - 1] ?? 0, phaseStop(cluster, run, { step: stop }, -1).step);
     const since = starts.filter(({ event }) => before < event.id && event.id <= stop);
     return describeLayer(cluster, run, before, stop, since) ?? [];
   });
 }
 
 const layersOfRun = memoize((run: Run, cluster: Cluster) =>
-  [...groupBy(phasesOf(run), ({ episode }) => episode).values()].flatMap((phases) =>
+  [...groupBy(phasesOf(run, cluster), ({ episode }) => episode).values()].flatMap((phases) =>
     layersOfEpisode(cluster, run, phases),
   ),
 );
@@ -132,7 +134,7 @@ export function layersOf(cluster: Cluster, run: Run): readonly LayerView[] {
 
 /** Returns the stop of the next or previous layer, or that of a phase if it is nearer. */
 export function layerStop(cluster: Cluster, run: Run, from: RunPosition, direction: 1 | -1): RunPosition {
-  const phase = phaseStop(run, from, direction);
+  const phase = phaseStop(cluster, run, from, direction);
   const between = layersOf(cluster, run).filter(({ stop }) => (stop - from.step) * (phase.step - stop) > 0);
   const layer = between.at(direction > 0 ? 0 : -1);
   return layer ? { step: layer.stop } : phase;

@@ -31,11 +31,10 @@ function isLateStart({ events, input }: Run, { began, ended }: Outage): boolean 
 }
 
 /** The outages of a run by the ids of the events in which they begin and end. It includes the roles of guest clusters, but not the end of a late start. */
-export const outageEdges = memoize((run: Run) => {
-  const guestsOfRoles = new Map<string, string>();
-  for (const { subject } of run.events)
-    if (subject.kind === 'group' && subject.cluster !== undefined)
-      guestsOfRoles.set(subjectKey(subject), subject.cluster);
+export const outageEdges = memoize((run: Run, { guestClusters }: Cluster) => {
+  const guestsOfRoles = new Map(
+    guestClusters.all.flatMap(({ name, groups }) => groups.map((role) => [subjectKey(role), name])),
+  );
   const ofGuestRoles = run.unlistedOutages.filter(({ subject }) => guestsOfRoles.has(subjectKey(subject)));
   const byGuest = groupBy(ofGuestRoles, ({ subject }) => guestsOfRoles.get(subjectKey(subject)));
   // A guest cluster has an outage whenever one of its roles has, even if it keeps quorum.
@@ -134,7 +133,7 @@ function applicationFacts(cluster: Cluster, run: Run, events: readonly TraceEven
   const [first] = events;
   const last = events.at(-1);
   if (!first || !last) return [];
-  const { beginning, ending } = outageEdges(run);
+  const { beginning, ending } = outageEdges(run, cluster);
   const before = new Set(applicationsDownAt(cluster, run, first.id - 1));
   const after = new Set(applicationsDownAt(cluster, run, last.id));
   // An application that the design has turned off does not count as down, but its start is a fact.
@@ -164,7 +163,7 @@ export function downBeforeFacts(cluster: Cluster, run: Run, action: TraceEvent, 
 
 /** Returns the outages that begin or end in some events, which follow each other. */
 export function outageFacts(cluster: Cluster, run: Run, events: readonly TraceEvent[]): readonly Fact[] {
-  const { beginning, ending } = outageEdges(run);
+  const { beginning, ending } = outageEdges(run, cluster);
   const stop = events.at(-1)?.id ?? 0;
   const statuses = statusesAt(cluster, run, stop);
   const losses = events.flatMap((event) =>

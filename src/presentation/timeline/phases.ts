@@ -4,6 +4,7 @@
  */
 
 import { isRebalancing } from '../../analysis/result/moved';
+import type { Cluster } from '../../model/cluster';
 import type { RunPosition } from '../../protocol/timeline';
 import { countWhile } from '../../run/columns';
 import { isPlanned, triggerOf } from '../../run/placements';
@@ -84,14 +85,15 @@ const followsAtOnce: Readonly<Partial<Record<PhaseKind, readonly PhaseKind[]>>> 
   rebalances: ['action', 'detected', 'changes', 'stops', 'leaves', 'moves', 'retries', 'outcome'],
 };
 
-function bringsServiceBack(run: Run, { id }: TraceEvent): boolean {
-  const ended = outageEdges(run).ending.get(id) ?? [];
+function bringsServiceBack(cluster: Cluster, run: Run, { id }: TraceEvent): boolean {
+  const ended = outageEdges(run, cluster).ending.get(id) ?? [];
   return ended.some(({ subject }) => subject.kind !== 'virtual_machine' && subject.kind !== 'workload');
 }
 
 /** Collects the phases of one episode, instant by instant. */
 class EpisodeDivider {
   readonly drafts: Draft[] = [];
+  readonly #cluster: Cluster;
   readonly #run: Run;
   readonly #episode: Range;
   /** The latest decision about each role. */
@@ -102,7 +104,8 @@ class EpisodeDivider {
   #lastArrival = 0;
   #lastWait: WaitKind | undefined;
 
-  constructor(run: Run, episode: Range) {
+  constructor(cluster: Cluster, run: Run, episode: Range) {
+    this.#cluster = cluster;
     this.#run = run;
     this.#episode = episode;
   }
@@ -124,7 +127,7 @@ class EpisodeDivider {
       } else if (current.kind === 'changes' && kind !== 'detected') current.kind = kind;
       current.stop = start + instant.length - 1;
       current.time_ms = event.time_ms;
-      current.hasServiceBack ||= bringsServiceBack(this.#run, event);
+      current.hasServiceBack ||= bringsServiceBack(this.#cluster, this.#run, event);
       if (moveReason !== undefined) this.#moveReasons.add(moveReason);
       if (isOwnerChange(event)) this.#lastArrival = event.id;
     }
@@ -161,7 +164,7 @@ class EpisodeDivider {
   #kindOf(event: TraceEvent): PhaseKind | undefined {
     const run = this.#run;
     const fact = factKindOf(run, event);
-    const { beginning, ending } = outageEdges(run);
+    const { beginning, ending } = outageEdges(run, this.#cluster);
     if (fact === undefined && !beginning.has(event.id) && !ending.has(event.id)) return undefined;
     if (isRebalancing(run, event)) return 'rebalances';
     if (futileRetries(run).has(event.id)) return 'retries';
@@ -218,8 +221,8 @@ function timeInWait({ events }: Run, id: number): number {
   return Math.round((from_ms + half_ms) / unit_ms) * unit_ms;
 }
 
-function phasesOfEpisode(run: Run, episode: Range): readonly Phase[] {
-  const divider = new EpisodeDivider(run, episode);
+function phasesOfEpisode(cluster: Cluster, run: Run, episode: Range): readonly Phase[] {
+  const divider = new EpisodeDivider(cluster, run, episode);
   const events = run.events.slice(episode.first - 1, episode.last);
   // What happens before the action has no phase of its own.
   const from_ms = events.find(({ kind }) => kind === 'action')?.time_ms ?? 0;
@@ -246,9 +249,9 @@ function withResult(phase: Phase): readonly Phase[] {
 }
 
 /** Returns the phases of a run: at least one. Each event is in exactly one, and the last stops at the end of the run. */
-export const phasesOf = memoize((run: Run): readonly Phase[] =>
+export const phasesOf = memoize((run: Run, cluster: Cluster): readonly Phase[] =>
   episodesOf(run)
-    .flatMap((episode) => phasesOfEpisode(run, episode))
+    .flatMap((episode) => phasesOfEpisode(cluster, run, episode))
     .flatMap((phase) => (phase.last === run.events.length ? withResult(phase) : phase)),
 );
 
@@ -258,13 +261,13 @@ export function openingAction({ events }: Run, { first, stop }: Pick<Phase, 'fir
 }
 
 /** Returns the time at which the wait after a step is shown; undefined if none follows. */
-export function waitingTimeAfter(run: Run, step: number): number | undefined {
-  return phasesOf(run).find(({ first }) => first === step + 1)?.waiting_ms;
+export function waitingTimeAfter(cluster: Cluster, run: Run, step: number): number | undefined {
+  return phasesOf(run, cluster).find(({ first }) => first === step + 1)?.waiting_ms;
 }
 
 /** Returns the stop of the next or previous phase; the end or the start of the run if there is none. */
-export function phaseStop(run: Run, from: RunPosition, direction: 1 | -1): RunPosition {
-  const phases = phasesOf(run);
+export function phaseStop(cluster: Cluster, run: Run, from: RunPosition, direction: 1 | -1): RunPosition {
+  const phases = phasesOf(run, cluster);
   const stopAt = (index: number): RunPosition => ({
     step: phases[index]?.stop ?? (index < 0 ? 0 : run.events.length),
     isWaiting: phases[index]?.waiting_ms !== undefined,

@@ -58,18 +58,18 @@ interface Context {
 }
 
 const contextOf = memoize((phase: Phase, cluster: Cluster, run: Run): Context => {
-  const phases = phasesOf(run);
+  const phases = phasesOf(run, cluster);
   const previous = phases[phases.indexOf(phase) - 1];
   return { cluster, run, phase, previous, facts: factsOfPhase(cluster, run, phase, previous?.stop ?? 0) };
 });
 
 function contextsOf(cluster: Cluster, run: Run): readonly Context[] {
-  return phasesOf(run).map((phase) => contextOf(phase, cluster, run));
+  return phasesOf(run, cluster).map((phase) => contextOf(phase, cluster, run));
 }
 
 /** Returns the ids of the elements that a step is about: those in the headline of a phase, or else that of its event. */
 export function elementsOfStep(cluster: Cluster, run: Run, { step, isWaiting }: RunPosition): readonly string[] {
-  const phase = phasesOf(run).find(({ last }) => step + (isWaiting === true ? 1 : 0) <= last);
+  const phase = phasesOf(run, cluster).find(({ last }) => step + (isWaiting === true ? 1 : 0) <= last);
   const [headlineFacts] = phase?.stop === step ? groupAlikeFacts(contextOf(phase, cluster, run).facts) : [];
   return (headlineFacts ?? present(eventOf(run.events, step))).map(({ subject }) => idOfSubject(cluster, subject));
 }

@@ -20,7 +20,7 @@ function isEssential({ kind, from, to }: TraceEvent): boolean {
 it('each phase has something to tell, agrees with its picture, and leaves out no lost quorum or failed start', () => {
   const property = fc.property(anyDesign, anyActions, (text, actionsFor) => {
     const [cluster, run] = runOf(text, actionsFor(clusterOf(text)).join('; '));
-    const phases = phasesOf(run);
+    const phases = phasesOf(run, cluster);
     const told = new Set<TraceEvent>();
     for (const [index, phase] of phases.entries()) {
       const facts = factsOfPhase(cluster, run, phase, phases[index - 1]?.stop ?? 0);

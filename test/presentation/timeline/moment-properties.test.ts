@@ -62,7 +62,7 @@ function stepsOf({ cluster, run, view }: Ran) {
   return positions.map(({ step, isWaiting = false }) => {
     const phase = view.phases.find((own) => own.stop === step && own.isWaiting === isWaiting);
     const words = phase ?? view.layers.find(({ stop }) => stop === step);
-    const time_ms = (isWaiting ? waitingTimeAfter(run, step) : view.times[step - 1]) ?? 0;
+    const time_ms = (isWaiting ? waitingTimeAfter(cluster, run, step) : view.times[step - 1]) ?? 0;
     return { step, isWaiting, phase, time_ms, words: `${words?.headline}. ${words?.sentence}` };
   });
 }
@@ -99,7 +99,9 @@ const laws: Readonly<Record<string, (ran: Ran, withOneFault: Ran) => void>> = {
         (other) => other.step === step && other.isWaiting === isWaiting && other.phase?.first === phase?.first,
       );
       // The engine dates an outage back to the start of its stall, so a fault during a stall changes the earlier outages.
-      const isDecidedLater = ({ began, ended, waits: [wait] }: Outage): boolean => {
+      const isDecidedLater = ({ from_ms, began, ended, waits: [wait] }: Outage): boolean => {
+        // Who waits for I/O is only found after the last event of an instant.
+        if (wait?.why === 'disk' && from_ms === ran.run.events[lastAction - 1]?.time_ms) return true;
         const awaitsVolumeOwner = wait?.why === 'detection' && wait.names !== undefined;
         return (awaitsVolumeOwner ? (ended ?? Infinity) : (began ?? 0)) >= lastAction;
       };
@@ -119,9 +121,9 @@ const laws: Readonly<Record<string, (ran: Ran, withOneFault: Ran) => void>> = {
     }
   },
 
-  'no phase between an action and its outcome repeats a sentence of the one before': ({ run, view }) => {
+  'no phase between an action and its outcome repeats a sentence of the one before': ({ cluster, run, view }) => {
     const sentences = view.phases.map(({ sentence }) => sentence.split(/(?<=\.) /).filter(Boolean));
-    for (const [index, { kind, first, last }] of phasesOf(run).slice(0, -1).entries()) {
+    for (const [index, { kind, first, last }] of phasesOf(run, cluster).slice(0, -1).entries()) {
       if (kind === 'outcome' || run.events[first - 1]?.kind === 'action') continue;
       // That quorum holds is a new fact after each lost node.
       const losesNode = run.events.slice(first - 1, last).some(({ code }) => code === 'removed');
@@ -192,4 +194,23 @@ it('names a role of a guest cluster that is back, although it fails again in tha
   const run = simulate(cluster, injectActions(cluster, first.input, ['fail node HV-02'], back_ms).input);
   const steps = stepsOf({ cluster, run, view: runViewOf(cluster, run, identity) });
   expect(steps.find(({ words }) => words.includes('available again'))?.words).toContain('App is available again.');
+});
+
+it.each([[[]], [['fail network LAN']]])('names a role of a guest cluster that only waits, before %j', (later) => {
+  const cluster = clusterOf(String.raw`cluster C { version = "2008R2"
+  same_subnet_delay = 2s  same_subnet_threshold = 30  regroup_time = 5s  quorum { witness = "\\FILES\Witness" } }
+network LAN
+network Heartbeat { role = cluster }
+defaults { node { memory = 32GB } }
+node H1
+node H2
+node H3
+storage SAN
+disk CSV1 { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
+group V1 { owner = H2  virtual_machine V1 { memory = 2GB  vhd "C:\ClusterStorage\Volume1\V1.vhd" } }
+group V2 { owner = H1  virtual_machine V2 { memory = 2GB  vhd "C:\ClusterStorage\Volume1\V2.vhd" } }
+guest_cluster GC { members = [V1, V2]  quorum { witness = "\\FILES\Guest" }  group DB { generic_service Database } }`);
+  const first = inputOfFaults(['fail node H1']);
+  const run = simulate(cluster, later.length > 0 ? injectActions(cluster, first, later, 600_000).input : first);
+  expect(runViewOf(cluster, run, identity).phases[0]?.sentence).toBe('V2, V1 and DB stop.');
 });

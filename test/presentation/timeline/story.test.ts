@@ -303,7 +303,7 @@ describe('in any run', () => {
     fc.assert(
       fc.property(anyRun, (actions) => {
         const run = runOf(lab, actions);
-        const phases = phasesOf(run);
+        const phases = phasesOf(run, lab);
         const stopAt = (index: number) => ({
           step: phases[index]?.stop ?? 0,
           isWaiting: phases[index]?.waiting_ms !== undefined,
@@ -312,8 +312,8 @@ describe('in any run', () => {
           const before = phases[index - 1];
           expect(first).toBe((before?.last ?? 0) + 1);
           expect(stop).toBeLessThanOrEqual(last);
-          expect(phaseStop(run, stopAt(index - 1), 1)).toEqual(stopAt(index));
-          expect(phaseStop(run, stopAt(index), -1)).toEqual(stopAt(index - 1));
+          expect(phaseStop(lab, run, stopAt(index - 1), 1)).toEqual(stopAt(index));
+          expect(phaseStop(lab, run, stopAt(index), -1)).toEqual(stopAt(index - 1));
           if (waiting_ms !== undefined)
             expect(run.events.filter(({ time_ms }) => time_ms <= waiting_ms)).toHaveLength(stop);
         });

@@ -56,7 +56,7 @@ describe('the subject of a run', () => {
   it('leaves the text cursor to the next one of the result until it is affected', () => {
     const design = `${head}\n${eight}${machine('Late', 'boot_time = 9m', 'HV-02')}`;
     const [cluster, run] = runOf(design, `${failure}; at 1m fail node HV-02`);
-    const names = phasesOf(run).map(({ stop }) => followedEvent(cluster, run, stop)?.subject.name);
+    const names = phasesOf(run, cluster).map(({ stop }) => followedEvent(cluster, run, stop)?.subject.name);
     expect([names[0], names.at(-1)]).toEqual(['M4', 'Late']);
   });
 
@@ -74,16 +74,17 @@ it('does not count a node that fails later among those to which roles have moved
 });
 
 it('keeps every step of a run when switching to its branch and back', () => {
-  const [, original] = runOf(`${head}\n${eight}`, failure);
+  const [cluster, original] = runOf(`${head}\n${eight}`, failure);
   const [, branch] = runOf(`${head}\n${eight}`, `${failure}; at 1m repair node HV-01`);
   const at = (run: Run, position: RunPosition) => ({
     ...position,
+    design: { cluster },
     run,
     time_ms: run.events[position.step - 1]?.time_ms ?? 0,
   });
   for (const { id: step } of original.events) {
     const left = at(original, { step });
-    const there = positionAfterSwitch(left, at(branch, { step: phasesOf(branch)[0]?.stop ?? 0 }));
+    const there = positionAfterSwitch(left, at(branch, { step: phasesOf(branch, cluster)[0]?.stop ?? 0 }));
     expect(positionAfterSwitch(at(branch, there), left).step).toBe(step);
   }
 });
