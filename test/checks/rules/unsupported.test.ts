@@ -50,6 +50,13 @@ it('reports the files in a root of several virtual machines once, with a fix for
   expect(finding.fixes.map((fix) => fixed(document, fix))).toEqual([design((name) => `${name}\\`)]);
 });
 
+it('does not offer to split a file in a root that two virtual machines share', () => {
+  const roles = ['V', 'W'].map(
+    (name) => `group ${name} { virtual_machine ${name} { memory = 1GB  vhd "F:\\a.vhds" } }`,
+  );
+  expect(findingOf(['cluster C', nodes, ...roles].join('\n'), 'storage/files-in-root').finding.fixes).toEqual([]);
+});
+
 const pool = 'storage P { kind = storage_spaces_direct }';
 const replicas = (...sizes: string[]): string =>
   ['storage X  storage Y', ...sizes.map((size, at) => `disk D${at} { storage = X  ${size}  replica Y { } }`)].join(
