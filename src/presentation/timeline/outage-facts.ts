@@ -35,6 +35,10 @@ export const outageEdges = memoize((run: Run, { guestClusters }: Cluster) => {
   const guestsOfRoles = new Map(
     guestClusters.all.flatMap(({ name, groups }) => groups.map((role) => [subjectKey(role), name])),
   );
+  // A saved run can have roles that the design no longer has.
+  for (const { subject } of run.events)
+    if (subject.kind === 'group' && subject.cluster !== undefined)
+      guestsOfRoles.set(subjectKey(subject), subject.cluster);
   const ofGuestRoles = run.unlistedOutages.filter(({ subject }) => guestsOfRoles.has(subjectKey(subject)));
   const byGuest = groupBy(ofGuestRoles, ({ subject }) => guestsOfRoles.get(subjectKey(subject)));
   // A guest cluster has an outage whenever one of its roles has, even if it keeps quorum.

@@ -214,3 +214,10 @@ guest_cluster GC { members = [V1, V2]  quorum { witness = "\\FILES\Guest" }  gro
   const run = simulate(cluster, later.length > 0 ? injectActions(cluster, first, later, 600_000).input : first);
   expect(runViewOf(cluster, run, identity).phases[0]?.sentence).toBe('V2, V1 and DB stop.');
 });
+
+it('names a role of a guest cluster that was renamed after the run', () => {
+  const text = guestDesign({ hosts: [1, 2, 3] });
+  const run = simulate(clusterOf(text), inputOfFaults(['fail node HV-01']));
+  const { phases } = runViewOf(clusterOf(text.replace('"App"', '"Other"')), run, identity);
+  expect(phases[0]?.sentence).toContain('App');
+});
