@@ -4,14 +4,13 @@ import { guestOf, membersOf } from '../../model/guest-clusters';
 import { machinesOf } from '../../model/owners';
 import { canContinueOn } from '../../model/processors';
 import { hasDevices } from '../../model/ties';
-import { priorities } from '../../simulation/rules';
 import { largestFirstBy } from '../../util/arrays';
-import type { Loss } from '../failures/losses';
 import { servicesOf } from '../failures/services';
-import { placementSnapshot } from '../placement/snapshot';
+import { placementSnapshot, type PlacementSnapshot } from '../placement/snapshot';
 import { withQuorum, withQuorumToStart } from './choose-quorum';
 import { nodesToTry } from './lost-connections';
-import { basicMeasures, type Measures, type Stop, type StopTarget } from './measures';
+import { basicMeasures, isDownFor, type Measures, type Stop } from './measures';
+import { withBestClaims } from './memory-claims';
 import { planMemory, type Claims, type MemoryPlan } from './memory-plan';
 import { repeaterOf, type PlanRun } from './plan-run';
 import type { DrainedHost } from './step';
@@ -65,30 +64,9 @@ function measuresBesideMemory(cluster: Cluster, run: PlanRun, element: WorkEleme
   return withQuorumToStart(cluster, probe, { ...best.measures, stops: stopsToTryFirst(cluster, best.down) });
 }
 
-function isDownFor(stop: Stop, why: Loss['why']): boolean {
-  return stop.why === 'cannot_run' && stop.loss.why === why;
-}
-
-function isWithoutDomain(stop: Stop): boolean {
-  return isDownFor(stop, 'no_domain');
-}
-
-function priorityOf(target: StopTarget): number {
-  return target.kind === 'group' ? priorities[target.values.priority] : 0;
-}
-
-/** Returns the domain controllers that are stopped for memory although a higher priority goes down with the domain. */
-function missedControllers(cluster: Cluster, { stops }: MemoryPlan, down: readonly Stop[]): Claims {
-  const withoutDomain = down.filter(isWithoutDomain);
-  const highest = Math.max(0, ...withoutDomain.map(({ target }) => priorityOf(target)));
-  const stopped = controllerTargets(cluster).filter((controller) => stops.some(({ target }) => target === controller));
-  const missed = stopped.filter((controller) => priorityOf(controller) < highest).slice(0, 1);
-  return new Map(missed.map((controller) => [controller, highest]));
-}
-
 /** Returns the stops for whose lack others are down. They stay, although the memory of these others would let them run. */
 function providersAmong(cluster: Cluster, stops: readonly Stop[], down: readonly Stop[]): readonly Stop[] {
-  const lacksDomain = down.some(isWithoutDomain);
+  const lacksDomain = down.some((stop) => isDownFor(stop, 'no_domain'));
   const needed = down.flatMap(({ target }) => targetsNeededBy(cluster, target));
   const providers = new Set([...needed, ...(lacksDomain ? controllerTargets(cluster) : [])]);
   return stops.filter(({ target }) => providers.has(target));
@@ -123,6 +101,31 @@ function hasRestartedNeedlessly(drained: DrainedHost, { moves }: MemoryPlan): bo
 /** How often the measures are tried. Each attempt takes care of what the last one left down. */
 const maxAttempts = 6;
 
+/** Adds the stops and moves that the memory of the remaining nodes requires, and stops what is down as a result. */
+function withMemory(snapshot: PlacementSnapshot, probe: Prober, beside: Measures, claims: Claims): MeasuresResult {
+  const { cluster } = snapshot;
+  let needed = beside;
+  let namesTargets = false;
+  for (let attempt = 1; ; attempt += 1) {
+    const memory = needed.stopsCluster ? { stops: [], moves: [] } : planMemory(snapshot, needed, claims);
+    const measures = { ...needed, stops: [...needed.stops, ...memory.stops], moves: namesTargets ? memory.moves : [] };
+    // What is stopped for its memory can have the witness.
+    const tried = withQuorum(cluster, probe, measures);
+    const { drained, down } = tried;
+    // A drain selects its targets one by one, and can waste the memory that a later role needs.
+    const triesTargets: boolean =
+      !namesTargets && (drained.stuck.length > 0 || hasRestartedNeedlessly(drained, memory));
+    if (attempt === maxAttempts || (down.length === 0 && !triesTargets)) return tried;
+    const voting = triesTargets ? undefined : withVotingMembers(cluster, probe, tried);
+    if (voting) return voting;
+    if (triesTargets) namesTargets = true;
+    else {
+      const stops = [...providersAmong(cluster, memory.stops, down), ...stopsToTryFirst(cluster, down)];
+      needed = { ...needed, stops: [...needed.stops, ...stops] };
+    }
+  }
+}
+
 /** Takes an element out of service with the measures that it needs. Returns the run that is continued. */
 export function takeDownWithMeasures(
   cluster: Cluster,
@@ -132,29 +135,8 @@ export function takeDownWithMeasures(
 ): { readonly run: PlanRun; readonly drained: DrainedHost } {
   const repeat = repeaterOf(cluster, first);
   const snapshot = placementSnapshot(cluster, first.state);
-  let needed = measuresBesideMemory(cluster, first, element, work_ms);
+  const beside = measuresBesideMemory(cluster, first, element, work_ms);
   const unused = [first];
   const tryOnRun: Prober = (measures) => tryMeasures(cluster, unused.pop() ?? repeat(), measures, work_ms);
-  let raised: Claims = new Map();
-  let namesTargets = false;
-  for (let attempt = 1; ; attempt += 1) {
-    const memory = needed.stopsCluster ? { stops: [], moves: [] } : planMemory(snapshot, needed, raised);
-    const measures = { ...needed, stops: [...needed.stops, ...memory.stops], moves: namesTargets ? memory.moves : [] };
-    // What is stopped for its memory can have the witness.
-    const tried = withQuorum(cluster, tryOnRun, measures);
-    const { run, drained, down } = tried;
-    // A drain selects its targets one by one, and can waste the memory that a later role needs.
-    const triesTargets: boolean =
-      !namesTargets && (drained.stuck.length > 0 || hasRestartedNeedlessly(drained, memory));
-    if (attempt === maxAttempts || (down.length === 0 && !triesTargets)) return { run, drained };
-    const voting = triesTargets ? undefined : withVotingMembers(cluster, tryOnRun, tried);
-    if (voting) return voting;
-    const controllers = raised.size === 0 ? missedControllers(cluster, memory, down) : new Map<StopTarget, number>();
-    if (triesTargets) namesTargets = true;
-    else if (controllers.size > 0) raised = controllers;
-    else {
-      const stops = [...providersAmong(cluster, memory.stops, down), ...stopsToTryFirst(cluster, down)];
-      needed = { ...needed, stops: [...needed.stops, ...stops] };
-    }
-  }
+  return withBestClaims(cluster, beside, (claims) => withMemory(snapshot, tryOnRun, beside, claims));
 }

@@ -18,7 +18,7 @@ export type StopTarget = Group | VirtualMachine;
 export type StopReason =
   /** It would have to move, and the node with the most free memory for it lacks this much, MB. */
   | { readonly why: 'memory'; readonly node: string; readonly missingMb: number }
-  /** A role of higher priority needs its memory. */
+  /** It could stay on its node, but another role needs its memory. */
   | { readonly why: 'preempted' }
   /** It would be down anyway. For a role of a guest cluster, the loss is that of this cluster. */
   | { readonly why: 'cannot_run'; readonly loss: Loss }
@@ -92,4 +92,8 @@ export function leavingNodes({ nodes }: Measures): readonly ClusterNode[] {
 /** Checks whether something is stopped only to free its memory, or because there is none for it. */
 export function isForMemory({ why }: Stop): boolean {
   return why === 'memory' || why === 'preempted';
+}
+
+export function isDownFor(stop: Stop, why: Loss['why']): boolean {
+  return stop.why === 'cannot_run' && stop.loss.why === why;
 }

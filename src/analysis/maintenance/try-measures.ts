@@ -2,7 +2,7 @@
 import type { Cluster } from '../../model/cluster';
 import { shouldRun } from '../../model/owners';
 import { dataLossIn } from '../../run/data-loss';
-import { subjectKey, type Outage, type Run } from '../../run/trace';
+import { subjectKey, type Outage, type Run, type Subject } from '../../run/trace';
 import { unique } from '../../util/arrays';
 import { lossFor, longestObstacle } from '../failures/losses';
 import { findService, type Service } from '../failures/services';
@@ -28,6 +28,8 @@ export interface MeasuresResult {
   readonly lostNodes: readonly string[];
   /** What is down without having been stopped. */
   readonly down: readonly Stop[];
+  /** The services and applications that are off, whether they were stopped or not. */
+  readonly off: readonly Subject[];
   /** The outages that end by themselves. */
   readonly interruptions: number;
 }
@@ -62,11 +64,8 @@ export function tryMeasures(cluster: Cluster, run: PlanRun, measures: Measures, 
   const result = run.resultAt(drained.drained_ms + timeOff(measures, work_ms) - 1);
   const stopped = new Set(measures.stops.map(({ target }) => target));
   const caused = result.outages.filter(({ from_ms, began }) => began !== null && from_ms >= drained.from_ms);
-  const lasting = stopsForOutages(
-    cluster,
-    caused.filter(({ to_ms }) => to_ms === null),
-    result,
-  );
+  const open = caused.filter(({ to_ms }) => to_ms === null);
+  const lasting = stopsForOutages(cluster, open, result);
   const events = result.events.filter(({ time_ms, subject }) => time_ms >= drained.from_ms && !subject.cluster);
   return {
     measures,
@@ -79,7 +78,8 @@ export function tryMeasures(cluster: Cluster, run: PlanRun, measures: Measures, 
       lasting.filter(({ target }) => !stopped.has(target)),
       ({ target }) => subjectKey(target),
     ),
-    interruptions: caused.filter(({ to_ms }) => to_ms !== null).length,
+    off: open.map(({ subject }) => subject),
+    interruptions: caused.length - open.length,
   };
 }
 

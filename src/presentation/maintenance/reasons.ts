@@ -43,7 +43,7 @@ export function describeStopReasons(stops: readonly Stop[]): string {
       (services, why) => `${formatSome(services.map(({ name }) => name))} would be down: ${why}.`,
     ),
     describeShortage(stops),
-    preempted.length > 0 && `Roles of higher priority need the memory of ${namesOf(preempted)}.`,
+    preempted.length > 0 && `Other roles need the memory of ${namesOf(preempted)}.`,
   );
 }
 

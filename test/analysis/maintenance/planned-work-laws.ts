@@ -5,7 +5,9 @@ import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import type { MaintenanceRun } from '../../../src/analysis/maintenance/plan';
 import { actionAt, isGroupOnline, ownerOf } from '../../../src/analysis/maintenance/plan-run';
 import { simulateMaintenance } from '../../../src/analysis/maintenance/plan-runs';
+import { controllerTargets, targetsNeededBy } from '../../../src/analysis/maintenance/stop-order';
 import type { WorkElement } from '../../../src/analysis/maintenance/work-element';
+import { membersBehind } from '../../../src/model/applications';
 import type { Cluster } from '../../../src/model/cluster';
 import type { Server, VirtualMachine } from '../../../src/model/elements';
 import { allGroups, membersOf } from '../../../src/model/guest-clusters';
@@ -27,6 +29,17 @@ function priorityOf({ group }: Service): number {
   return group ? priorities[group.values.priority] : Infinity;
 }
 
+/** A virtual machine that something else needs can take the memory of the others of its priority. */
+function claimOf(cluster: Cluster, service: Service): number {
+  const { guestClusters, nlbClusters, applications, groups } = cluster;
+  const members = [...guestClusters.all, ...nlbClusters.all, ...applications.all].flatMap((owner) => [
+    ...membersBehind(cluster, owner),
+  ]);
+  const providers = [...controllerTargets(cluster), ...groups.all.flatMap((group) => targetsNeededBy(cluster, group))];
+  const isNeeded = [...members, ...providers].some((needed) => needed === service.machine || needed === service.group);
+  return priorityOf(service) + Number(isNeeded);
+}
+
 /** Without a plan, the element is just switched off, as if it had failed. */
 function needlessStops(
   simulator: FailureSimulator,
@@ -39,7 +52,8 @@ function needlessStops(
   const unplanned = simulator.run([faultAction(element.fault, plan.start_ms)]);
   const affected = servicesWith(cluster, unplanned, ({ to_ms }) => (to_ms ?? Infinity) >= plan.start_ms);
   const moved = plan.updates.flatMap(({ moves }) => moves.map(({ machine }) => machine));
-  const highestMoved = Math.max(...services.filter(({ name }) => moved.includes(name)).map(priorityOf));
+  const claims = services.filter(({ name }) => moved.includes(name)).map((service) => claimOf(cluster, service));
+  const highestMoved = Math.max(...claims);
   const preempted = off.filter((service) => priorityOf(service) < highestMoved);
   // What needs a preempted role is off with it.
   const followsPreempted = (service: Service): boolean =>

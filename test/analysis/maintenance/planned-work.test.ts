@@ -123,6 +123,39 @@ describe('where memory is short', () => {
     expect(namesOf(planFor(rooms({ roles }), 'site Hall').stopped)).toBe('Other');
   });
 
+  const sharedServices = [
+    ['a guest cluster', 'guest_cluster G { members = [M1, M2]  group R { generic_service S } }'],
+    ['an NLB cluster', 'nlb_cluster G { members = [M1, M2] }'],
+    ['an application', 'application G { needs = M1 or M2 }'],
+  ];
+
+  it.each(sharedServices)('a high priority does not take the place of the last member of %s', (_, service) => {
+    const members = [machine('M1', 'H1', 70), machine('M2', 'A1', 70)];
+    const roles = [...members, machine('High', 'H2', 60, 'priority = high'), machine('Other', 'A2', 50), service];
+    expect(namesOf(planFor(rooms({ roles }), 'site Hall').stopped)).toBe('M1 Other');
+  });
+
+  it.each(sharedServices)('a member of %s takes the place of a role of its priority', (_, service) => {
+    const roles = [...full, machine('M1', 'H1', 50), machine('M2', 'H2', 55), service];
+    expect(namesOf(planFor(rooms({ roles }), 'site Hall').stopped)).toBe('R2 M2');
+  });
+
+  it.each(sharedServices)('a member of %s does not take the place of a higher priority', (_, service) => {
+    const roles = [
+      ...full,
+      machine('M1', 'H1', 50, 'priority = low'),
+      machine('M2', 'H2', 55, 'priority = low'),
+      service,
+    ];
+    expect(namesOf(planFor(rooms({ roles }), 'site Hall').stopped)).toMatch(/^M1 M2( G)?$/);
+  });
+
+  it('stops one role that could stay, rather than a file server and its user', () => {
+    const user = 'group User { owner = A2  virtual_machine User { memory = 4GB  vhd "\\\\Files\\VMs\\user.vhdx" } }';
+    const roles = [...full, user, machine('Files', 'H1', 50)];
+    expect(namesOf(planFor(rooms({ roles }), 'site Hall').stopped)).toBe('R2');
+  });
+
   it('names the targets if a drain would waste the memory', () => {
     const roles = [machine('R1', 'A1', 40), machine('R2', 'A2', 60), machine('S', 'H1', 35), machine('L', 'H2', 55)];
     const plan = planFor(rooms({ roles }), 'site Hall');
