@@ -9,7 +9,7 @@ import { isSign, isWord, onSameLine, type Cursor } from './cursor';
 const product = /\d+ *[x×*] *\d(?:[.,]?\d)*[a-z]*(?: +(?:[mgt]i?b|nvme|ssd|hdd|sas|sata)s?\b(?! *[=:]))*/iy;
 
 const withForeignUnit =
-  /\d(?:[.,]?\d)* +(?:[kmgt]i?b[a-z]*\/s(?:ec)?|[mg]b(?:its?|e)|(?:week|month|year)s?)\b(?! *[=:])(?: +\d+ *[a-z]+\b(?! *[=:]))*/iy;
+  /\d(?:[.,]?\d)*(?: *[kmgt]i?b[a-z]*\/s(?:ec)?| +[mg]b(?:its?|e)| +(?:week|month|year)s?)\b(?! *[=:])(?: +\d+ *[a-z]+\b(?! *[=:]))*/iy;
 
 const timeSpan = /\( *New-TimeSpan\b[\w .$-]*\)|New-TimeSpan(?: +-[a-z]+ +[\w.$]+)+/iy;
 

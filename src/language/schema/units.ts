@@ -161,13 +161,14 @@ function bitsInUnit(word: string, areBytesUsual: boolean): readonly number[] {
  * backup products, but the `10GBps` of an adapter means bits.
  */
 export function speedsOf(text: string, areBytesUsual: boolean): readonly string[] {
-  const [, digits = '', word = ''] = /^(\d+(?:\.\d+)?)\s*([a-z/]+)$/i.exec(text) ?? [];
+  const [, written = '', word = ''] = /^(\d+(?:[.,]\d+)?)\s*([a-z/]+)$/i.exec(text) ?? [];
   const unit = likelyUnit('speed', word);
   if (unit === undefined) return [];
+  const digits = written.replace(',', '.');
   return bitsInUnit(word, areBytesUsual).flatMap((bits) => {
-    if (bits === 1) return digits + unit;
-    const figures = quantityWithSeparator.test(digits + unit) ? [digits.replace('.', ''), digits] : [digits];
-    return figures.map((figure) => `${Number(figure) * bits}${unit}`);
+    const mayBeThousands = /,\d{3}$/.test(written) || (bits > 1 && quantityWithSeparator.test(digits + unit));
+    const figures = mayBeThousands ? [digits.replace('.', ''), digits] : [digits];
+    return figures.map((figure) => (bits === 1 ? figure + unit : `${Number(figure) * bits}${unit}`));
   });
 }
 

@@ -107,6 +107,8 @@ describe('text with one meaning', () => {
     [vm('description = old box  memory = 4GB'), vm('description = "old box"  memory = 4GB')],
     [vm('memroy = 49.152 MB'), vm('memory = 49.152 MB')],
     [node('boot_time = 5 M'), node('boot_time = 5M')],
+    ['network L { speed = 2,5Gbit/s }', 'network L { speed = 2.5Gbps }'],
+    ['network L { speed = 2,5 Gbit/s }', 'network L { speed = 2.5Gbps }'],
     ['network L { speed = 10 G }', 'network L { speed = 10Gbps }'],
     ['group G { preferred_owners = A; B }', 'group G { preferred_owners = [A, B] }'],
     ['group G { preferred_owners = [A; B] }', 'group G { preferred_owners = [A, B] }'],
