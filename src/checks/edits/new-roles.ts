@@ -1,5 +1,6 @@
 /** Templates for roles without a virtual machine, and for single resources. */
 
+import type { Edit } from '../../language/declaration';
 import type { BlockName } from '../../language/schema/schema';
 import { sizeUnits, writeSize } from '../../language/schema/units';
 import { writeString } from '../../language/tokens';
@@ -10,6 +11,7 @@ import { findGroup } from '../../model/guest-clusters';
 import { carriesClients, isConnected } from '../../model/networks';
 import { reaches } from '../../model/owners';
 import { areInDifferentSites } from '../../model/sites';
+import { addAlternatives, addressDependencyOf } from './alternatives';
 import { writeTerm } from './dependency';
 import { withValues, type NewBlock, type NewTopBlock, type WrittenValues } from './new-blocks';
 import { diskBlocks, fittingSize, limitedOwners, nodesWithPathToNewDisk, usualStorage } from './new-disks';
@@ -245,6 +247,8 @@ interface ResourceForm {
   /** Follows the name of the role. */
   readonly suffix: string;
   readonly fields: (context: TemplateContext, group: Group) => readonly NewField[] | Refusal;
+  /** Connects it to the other resources of the role. */
+  readonly edits?: (group: Group, label: string) => readonly Edit[];
 }
 
 function nameIn({ resources }: Group, kind: BlockName): string | undefined {
@@ -260,6 +264,13 @@ function serviceNeeds(group: Group): NewField {
   return field('resource', 'depends_on', needs([nameIn(group, 'network_name'), firstDisk(group)]));
 }
 
+/** A role needs every address that is not an alternative, so a new one would tie it to one subnet. */
+function asAlternativeAddress(group: Group, label: string): readonly Edit[] {
+  const dependencies = group.resources.flatMap((name) => addressDependencyOf(group, name) ?? []);
+  const alternatives = dependencies.find(({ kind }) => kind === 'or');
+  return alternatives ? [addAlternatives(alternatives, [label])] : [];
+}
+
 const resourceForms = {
   ip_address: {
     suffix: 'IP Address',
@@ -270,6 +281,7 @@ const resourceForms = {
       const { address, network } = addressIn(ofOwner ?? networks[0], offered);
       return [field('ip_address', 'address', address), field('ip_address', 'network', network)];
     },
+    edits: asAlternativeAddress,
   },
   network_name: {
     suffix: 'Name',
@@ -319,7 +331,10 @@ export function resourceTemplate(keyword: keyof typeof resourceForms): TemplateO
     return {
       name: context.offered.name(`${group.name} ${form.suffix}`),
       fields,
-      write: (label, values) => ({ inner: [{ keyword, label, attributes: attributesOf(keyword, values) }] }),
+      write: (label, values) => ({
+        inner: [{ keyword, label, attributes: attributesOf(keyword, values) }],
+        edits: form.edits?.(group, label) ?? [],
+      }),
     };
   };
 }

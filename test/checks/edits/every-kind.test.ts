@@ -264,6 +264,23 @@ group G { owner = B  ip_address InEast { network = East }  ip_address InWest { n
     expect(problemsIn(designOf(text))).toEqual([]);
   });
 
+  it('with an availability group in two subnets', () => {
+    const text = `cluster C { }
+site East
+site West
+network EastLAN { role = cluster_and_client  site = East }
+network WestLAN { role = cluster_and_client  site = West }
+network Heartbeat { role = cluster }
+node A { memory = 64GB  site = East }
+node B { memory = 64GB  site = West }
+node C1 { memory = 64GB  site = East }
+group G { owner = A  ip_address InEast { network = EastLAN }  ip_address InWest { network = WestLAN }
+  network_name Name { depends_on = InEast or InWest }
+  availability_group AG { depends_on = Name  replica A  replica B  replica C1 { mode = asynchronous } } }
+`;
+    expect(problemsIn(designOf(text))).toEqual([]);
+  });
+
   it('in random designs', () => {
     const property = fc.property(anyDesign, (text) => {
       expect(problemsIn(designOf(text))).toEqual([]);
