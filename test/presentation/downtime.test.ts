@@ -106,6 +106,12 @@ describe('where the time goes', () => {
       ],
     ],
     [
+      'two actions in one instant',
+      machine('A') + machine('B'),
+      'at 0s offline group A; at 1m offline group B; at 10m online group A; at 10m online group B',
+      ['10 min | A is stopped until “online group A”', '52.7 s | A is restored | memory'],
+    ],
+    [
       'a server',
       'server DB { boot_time = 2m }  application Shop { needs = DB }',
       'at 0s restart server DB',

@@ -1,5 +1,6 @@
 /** The parts of the downtime in the headline of a run, with what its events say about each. */
 
+import type { Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { memberOfSubject } from '../../run/applications';
 import type { Setting } from '../../run/causes';
@@ -32,11 +33,17 @@ export interface PartDetails {
   readonly awaitedAction: TraceEvent | undefined;
 }
 
-function awaitedActionOf({ run, events, from_ms, to_ms }: PeriodInRun): TraceEvent | undefined {
-  return events
+/** Of several actions in one instant, it is the one from which the end of the outage follows. */
+function awaitedActionOf({ run, events, from_ms, to_ms }: PeriodInRun, member: Member): TraceEvent | undefined {
+  const actions = events
     .filter(({ time_ms }) => time_ms === to_ms)
     .flatMap(({ id }) => actionBehind(run.events, id) ?? [])
-    .findLast((action) => action.time_ms > from_ms && !isDisrupting(action));
+    .filter((action) => action.time_ms > from_ms && !isDisrupting(action));
+  const outage = run.outages.findLast(
+    ({ subject, from_ms: began_ms }) => subject.name === member.name && began_ms <= from_ms,
+  );
+  const behindEnd = actionBehind(run.events, outage?.ended);
+  return actions.find((action) => action === behindEnd) ?? actions.at(-1);
 }
 
 /** Looks at the longest period of a part. */
@@ -58,6 +65,6 @@ export function detailsOfPart(cluster: Cluster, run: Run, part: OutagePart): Par
     usesSavedState: usesSavedState(period),
     waitsForWitness: awaitedEvents(period, 'witness_arbitrated').length > 0,
     waitsForHeartbeats: awaitedEvents(period, 'removed').length > 0,
-    awaitedAction: isTemporary(part.why) ? undefined : awaitedActionOf(period),
+    awaitedAction: isTemporary(part.why) ? undefined : awaitedActionOf(period, part.member),
   };
 }
