@@ -71,7 +71,11 @@ function warningsOf(text: string): ReadonlyMap<string, readonly Finding[]> {
 /** These warnings divide one verdict by its results, so a gain can turn one of them into several milder ones. */
 const dividedVerdict = 'design/target-not-met';
 
-const warningsOfLosses: ReadonlySet<string> = new Set(['design/not-tolerant', 'quorum/not-tolerant']);
+const warningsOfLosses: ReadonlySet<string> = new Set([
+  'capacity/rule-misses-placement',
+  'design/not-tolerant',
+  'quorum/not-tolerant',
+]);
 
 /** A change is judged by the worst single failure of each kind (docs/simulation.md). */
 function comparedFailures(cluster: Cluster, faults: readonly Fault[]): readonly (readonly Fault[])[] {
