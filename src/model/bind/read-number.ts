@@ -160,7 +160,9 @@ function intendedSpeed(
   if (other !== undefined)
     return { reason: `= ${text} can mean ${formatList(texts, 'or')}, in bits per second`, texts };
   const isReadAlready = value.kind === 'number' && value.text.toLowerCase() === speed.toLowerCase();
-  return isReadAlready ? undefined : { reason: `is written in bits per second: ${speed}`, texts };
+  if (isReadAlready) return undefined;
+  const how = text.includes(',') ? "with '.' for decimals, and in bits per second" : 'in bits per second';
+  return { reason: `is written ${how}: ${speed}`, texts };
 }
 
 /** Returns the valid ways to write a number that lacks its unit, the most likely first. */
