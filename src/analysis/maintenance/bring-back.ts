@@ -5,6 +5,7 @@ import type { ClusterNode, Group, GuestCluster } from '../../model/elements';
 import { hasAvailabilityGroup } from '../../model/replicas';
 import type { ClusterState } from '../../run/state';
 import type { TraceEvent } from '../../run/trace';
+import { lacksDomainAt, targetsStoppedAfterMoves } from './domain';
 import { leavingNodes, type Measures } from './measures';
 import { hasLeft, machineNames, movesOf, preemptedIn, tryMove } from './moves';
 import { performMoves, tryAnyMove } from './role-moves';
@@ -91,6 +92,16 @@ function moveBack(cluster: Cluster, run: PlanRun, departure: DrainedHost): HostU
   );
 }
 
+/** Starts what was stopped after the moves, and waits for the domain. Returns what is yet to start, and what has moved to start. */
+function restoreDomain(cluster: Cluster, run: PlanRun, { measures, stopped }: DrainedHost) {
+  const { withCluster } = divideStarts(cluster, stopped);
+  const last = targetsStoppedAfterMoves(cluster, measures);
+  const first = withCluster.filter(({ targets }) => targets.some((target) => last.includes(target)));
+  const moves = startInOrder(cluster, run, measures, first);
+  if (last.length > 0) run.wait(() => !lacksDomainAt(run.events, run.now_ms));
+  return { laterStarts: withCluster.filter((together) => !first.includes(together)), moves };
+}
+
 /** A node that the design has as paused is only resumed to take its roles back. */
 function pauseAgain(run: PlanRun, measures: Measures): void {
   const resumed = leavingNodes(measures).filter(
@@ -150,10 +161,10 @@ function bringBack(
   // Neither the roles nor the witness wait until a storage is repaired.
   const isPlain = measures.isPlainDrain && stopped.length === 0;
   run.wait(isPlain ? undefined : () => !run.areGroupsChanging());
+  const { laterStarts, moves } = restoreDomain(cluster, run, departure);
   const movesBack = moveBack(cluster, run, departure);
   switchBack(run, measures.switchovers);
-  const { withCluster } = divideStarts(cluster, stopped);
-  const offlineMoves = [...moveFailedBack(run, failed), ...startInOrder(cluster, run, measures, withCluster)];
+  const offlineMoves = [...moves, ...moveFailedBack(run, failed), ...startInOrder(cluster, run, measures, laterStarts)];
   // A node can need a domain controller that has only just started.
   if (!isPlain) run.waitForRetries(() => haveJoined(cluster, run, measures));
   pauseAgain(run, measures);

@@ -14,6 +14,7 @@ import { distinct, groupBy } from '../../util/arrays';
 import { lossIn, withParts, blamedReason, longestObstacle, lossFor, type Loss } from '../failures/losses';
 import type { DownReason } from '../failures/reasons';
 import { findService, type Service } from '../failures/services';
+import { lacksDomainAt } from './domain';
 import { isForMemory, type Stop } from './measures';
 import { machineNames } from './moves';
 import { restartedRoles } from './role-moves';
@@ -30,6 +31,7 @@ import type { HostUpdate } from './step';
  * - `reconnect`: it moves to another subnet, and clients need its `reconnect_time`.
  * - `device`: its role does not move live because of an assigned device.
  * - `restarted`: a virtual machine is shut down to move, because the processors differ.
+ * - `no_domain`: a virtual machine does not move live, because no domain controller runs.
  * - `saved`: a virtual machine does not move live.
  * - `member`: a virtual machine of a guest cluster or NLB cluster is interrupted.
  * - `moved`: a role goes offline to move.
@@ -46,6 +48,7 @@ const interruptionReasons = [
   'reconnect',
   'device',
   'restarted',
+  'no_domain',
   'saved',
   'member',
   'moved',
@@ -205,8 +208,15 @@ function stopOf(
   });
 }
 
+function reasonOfOfflineMove(events: Run['events'], { group, machine }: Service, at_ms: number): InterruptionReason {
+  if (group && startingMachines(group).some(hasDevices)) return 'device';
+  if (!machine) return 'moved';
+  return lacksDomainAt(events, at_ms) ? 'no_domain' : 'saved';
+}
+
 /** Returns the gravest of the reasons that the engine has recorded for an outage, in the words of a plan. */
 function reasonInPlan(
+  { events }: Run,
   service: Service,
   outage: Outage,
   steps: readonly HostUpdate[],
@@ -225,7 +235,6 @@ function reasonInPlan(
     if (waits[0]?.why !== 'moving') return 'other';
   }
   if (!group && isStuck) return 'stuck';
-  const moves = group && startingMachines(group).some(hasDevices) ? 'device' : machine ? 'saved' : 'moved';
   const reasons = waits.map(({ why, from_ms: time_ms }) => {
     if (why === 'stopped' && step && group && restartedRoles(step).has(group.name)) return 'restarted';
     const during = breakdowns.filter((one) => one.from_ms <= time_ms && time_ms <= one.to_ms);
@@ -235,7 +244,9 @@ function reasonInPlan(
   });
   if (isStuck) reasons.push('stuck');
   const gravest = interruptionReasons.find((reason) => reasons.includes(reason));
-  return gravest ?? (waits.some(({ why }) => why === 'moving') ? moves : 'other');
+  return (
+    gravest ?? (waits.some(({ why }) => why === 'moving') ? reasonOfOfflineMove(events, service, from_ms) : 'other')
+  );
 }
 
 /** Returns when a service and its workloads serve after one of its outages; null if they never do. */
@@ -283,7 +294,7 @@ export function interruptionsIn(
   for (const outage of run.outages) {
     const service = findService(cluster, outage.subject);
     if (!service) continue;
-    const why = reasonInPlan(service, outage, steps, breakdowns);
+    const why = reasonInPlan(run, service, outage, steps, breakdowns);
     const key = `${service.position} ${why}`;
     const before = found.get(key);
     const host = stepAt(steps, outage.from_ms)?.host ?? '';
@@ -326,17 +337,17 @@ export function interruptionsIn(
 export function waitingFor(
   step: HostUpdate,
   cluster: Cluster,
-  { outages }: Run,
+  run: Run,
   steps: readonly HostUpdate[],
   breakdowns: readonly Breakdown[],
 ): readonly Service[] {
   const { started_ms } = step;
-  return outages.flatMap((outage) => {
+  return run.outages.flatMap((outage) => {
     const isOpen = outage.from_ms < started_ms && (outage.to_ms ?? Infinity) >= started_ms;
     // It runs, so a second failure can stop it.
     const waitsForClients = outage.waits.findLast(({ from_ms }) => from_ms < started_ms)?.why === 'reconnect';
     const service = isOpen && !waitsForClients ? findService(cluster, outage.subject) : undefined;
-    return service && !['quorum', 'storage'].includes(reasonInPlan(service, outage, steps, breakdowns))
+    return service && !['quorum', 'storage'].includes(reasonInPlan(run, service, outage, steps, breakdowns))
       ? [service]
       : [];
   });

@@ -1,75 +1,31 @@
-/** Tries other choices of the roles that stop for memory, where something else would go down with them. */
-import { membersBehind } from '../../model/applications';
+/** Tries other choices of the roles that stop for memory, and keeps the one that costs least. */
 import type { Cluster } from '../../model/cluster';
-import { subjectKey, type Subject } from '../../run/trace';
-import { priorities } from '../../simulation/rules';
-import { distinct, largestFirstBy } from '../../util/arrays';
-import { findService } from '../failures/services';
+import { largestFirstBy } from '../../util/arrays';
+import { costOf, dependentsOff, priorityOf, rankOf, redundantTargets, type Dependent } from './dependents';
 import { isDownFor, isForMemory, type Measures, type StopTarget } from './measures';
 import type { Claims } from './memory-plan';
-import { controllerTargets, stopTargetOf, targetsNeededBy } from './stop-order';
-import { targetsOf, type MeasuresResult } from './try-measures';
-
-/** A service or an application that is off during the work. */
-interface Dependent {
-  readonly key: string;
-  /** What is stopped to stop it. */
-  readonly targets: readonly StopTarget[];
-  /** The roles of the virtual machines that a guest cluster, an NLB cluster or an application runs on. */
-  readonly members: readonly StopTarget[];
-  /** The priority of its role; undefined if it has none in the host cluster. */
-  readonly priority: number | undefined;
-}
+import { controllerTargets, targetsNeededBy } from './stop-order';
+import type { MeasuresResult } from './try-measures';
 
 /** Each other choice takes several runs. */
 const maxTries = 8;
 
-const highestFirst = Object.values(priorities).toSorted((left, right) => right - left);
-
-function priorityOf(target: StopTarget): number {
-  return target.kind === 'group' ? priorities[target.values.priority] : 0;
+interface Choice {
+  readonly claims: Claims;
+  readonly result: MeasuresResult;
 }
 
-function memberTargetsOf(cluster: Cluster, { kind, name }: Subject): readonly StopTarget[] {
-  const { guestClusters, nlbClusters, applications } = cluster;
-  const owner = [guestClusters, nlbClusters, applications]
-    .map((elements) => elements.get(name.toLowerCase()))
-    .find((element) => element?.kind === kind);
-  const members = owner ? [...membersBehind(cluster, owner)] : [];
-  const machines = members.filter((member) => member.kind === 'virtual_machine');
-  return distinct(machines.map((machine) => stopTargetOf(cluster, machine)));
-}
+/** Simulates some claims. Returns undefined if no try is left. */
+type Trier = (claims: Claims) => Choice | undefined;
 
-function dependentOf(cluster: Cluster, subject: Subject): Dependent {
-  const service = findService(cluster, subject);
-  return {
-    key: subjectKey(subject),
-    targets: service ? targetsOf(cluster, service) : [],
-    members: memberTargetsOf(cluster, subject),
-    priority: service?.group && priorityOf(service.group),
-  };
-}
-
-/** What has members ranks with the highest of them. */
-function rankOf({ priority, members }: Dependent): number {
-  return priority ?? Math.max(0, ...members.map(priorityOf));
-}
-
-/** What a choice costs, the gravest first. Within a priority, what has members weighs more than any number of roles. */
-function costOf(cluster: Cluster, { losesData, measures, off }: MeasuresResult): readonly number[] {
-  const dependents = off.map((subject) => dependentOf(cluster, subject));
-  const byPriority = highestFirst.flatMap((priority) => {
-    const ranked = dependents.filter((dependent) => rankOf(dependent) === priority);
-    return [ranked.filter(({ members }) => members.length > 0).length, ranked.length];
-  });
-  return [Number(losesData), Number(measures.stopsCluster), ...byPriority];
+function cheaperOf(cluster: Cluster, known: Choice, tried: Choice): Choice {
+  const costliestFirst = largestFirstBy(({ result }: Choice) => costOf(cluster, result));
+  return costliestFirst(known, tried) < 0 ? tried : known;
 }
 
 /** Returns the roles that something needs and that are stopped for memory. Those that need not move come first. */
-function missedBy(cluster: Cluster, dependent: Dependent, result: MeasuresResult): readonly StopTarget[] {
-  const { key, targets, members } = dependent;
-  const { measures, down, off } = result;
-  if (!off.some((subject) => subjectKey(subject) === key)) return [];
+function missedBy(cluster: Cluster, { targets, members }: Dependent, result: MeasuresResult): readonly StopTarget[] {
+  const { measures, down } = result;
   const lacksDomain = [...measures.stops, ...down].some(
     (stop) => targets.includes(stop.target) && isDownFor(stop, 'no_domain'),
   );
@@ -84,36 +40,42 @@ function missedBy(cluster: Cluster, dependent: Dependent, result: MeasuresResult
     .map(({ target }) => target);
 }
 
-/** Puts one more missed role first in its priority, or in that of the role that misses it. Undefined if there is none. */
-function nextClaims(claims: Claims, { priority = 0 }: Dependent, missed: readonly StopTarget[]): Claims | undefined {
-  const next = missed.find((target) => !claims.has(target));
-  return next && new Map([...claims, [next, Math.max(priorityOf(next), priority) + 1]]);
+/** Puts one missed role after the other first in its priority, or in that of what misses it, until that runs. */
+function withMissedRoles(cluster: Cluster, dependent: Dependent, start: Choice, tryClaims: Trier): Choice {
+  const missed = missedBy(cluster, dependent, start.result).find((target) => !start.claims.has(target));
+  if (!missed || !dependentsOff(cluster, start.result).some(({ key }) => key === dependent.key)) return start;
+  const priority = Math.max(priorityOf(missed), dependent.priority ?? 0);
+  const tried = tryClaims(new Map([...start.claims, [missed, priority + 1]]));
+  return tried ? cheaperOf(cluster, start, withMissedRoles(cluster, dependent, tried, tryClaims)) : start;
 }
 
-/** Returns the result that costs least. `beside`: the measures that are needed whatever memory the nodes have. */
+/** Checks whether a role with an alternative runs while another of its priority, which has none, is stopped for memory. */
+function couldMakeRoom(cluster: Cluster, redundant: StopTarget, { claims, result }: Choice): boolean {
+  const { stops } = result.measures;
+  const isRunning = !stops.some(({ target }) => target === redundant);
+  const rivals = stops.filter(isForMemory).filter(({ target }) => priorityOf(target) === priorityOf(redundant));
+  return isRunning && !claims.has(redundant) && rivals.some(({ target }) => !redundantTargets(cluster).has(target));
+}
+
+/** `beside`: the measures that are needed whatever memory the nodes have. */
 export function withBestClaims(
   cluster: Cluster,
   beside: Measures,
-  tryClaims: (claims: Claims) => MeasuresResult,
+  resultOf: (claims: Claims) => MeasuresResult,
 ): MeasuresResult {
-  const none: Claims = new Map();
-  let best = { claims: none, result: tryClaims(none) };
+  let best: Choice = { claims: new Map(), result: resultOf(new Map()) };
   if (!best.result.measures.stops.some(isForMemory)) return best.result;
+  let triesLeft = maxTries;
+  const tryClaims: Trier = (claims) => ((triesLeft -= 1) < 0 ? undefined : { claims, result: resultOf(claims) });
   const stoppedAnyway = new Set(beside.stops.map(({ target }) => target));
-  const avoidable = best.result.off
-    .map((subject) => dependentOf(cluster, subject))
+  const avoidable = dependentsOff(cluster, best.result)
     .filter(({ targets }) => !targets.some((target) => stoppedAnyway.has(target)))
     .toSorted(largestFirstBy((dependent) => [rankOf(dependent)]));
-  const costliestFirst = largestFirstBy((result: MeasuresResult) => costOf(cluster, result));
-  let tries = 0;
-  for (const dependent of avoidable) {
-    let claims = nextClaims(best.claims, dependent, missedBy(cluster, dependent, best.result));
-    for (; claims && tries < maxTries; tries += 1) {
-      const result = tryClaims(claims);
-      if (costliestFirst(best.result, result) < 0) best = { claims, result };
-      claims = nextClaims(claims, dependent, missedBy(cluster, dependent, result));
-    }
-    if (tries === maxTries) break;
+  for (const dependent of avoidable) best = withMissedRoles(cluster, dependent, best, tryClaims);
+  for (const redundant of redundantTargets(cluster)) {
+    if (!couldMakeRoom(cluster, redundant, best)) continue;
+    const tried = tryClaims(new Map([...best.claims, [redundant, priorityOf(redundant) - 1]]));
+    if (tried) best = cheaperOf(cluster, best, tried);
   }
   return best.result;
 }

@@ -29,10 +29,10 @@ function effectivePriorities(cluster: Cluster, claims: Claims): Claims {
 }
 
 /** Sorts by who keeps running first: the higher priority, then what need not move, then what others need, then the smaller. */
-function inOrderOfClaim(cluster: Cluster, candidates: readonly Candidate[], raised: Claims): readonly Candidate[] {
+function inOrderOfClaim(cluster: Cluster, candidates: readonly Candidate[], claims: Claims): readonly Candidate[] {
   const groups = candidates.map(({ group }) => group);
   const own = groups.map((group) => [group, priorities[group.values.priority]] as const);
-  const priorityOf = effectivePriorities(cluster, new Map([...own, ...raised]));
+  const priorityOf = effectivePriorities(cluster, new Map([...own, ...claims]));
   const needed = new Set([
     ...controllerTargets(cluster),
     ...groups.flatMap((group) => targetsNeededBy(cluster, group)),
@@ -90,8 +90,8 @@ export interface MemoryPlan {
   readonly moves: readonly MemoryMove[];
 }
 
-/** Plans the memory for the roles that the measures do not stop yet. `raised`: roles that count with a higher priority than their own. */
-export function planMemory(snapshot: PlacementSnapshot, measures: Measures, raised: Claims): MemoryPlan {
+/** Plans the memory for the roles that the measures do not stop yet. `claims`: roles that count with another priority than their own. */
+export function planMemory(snapshot: PlacementSnapshot, measures: Measures, claims: Claims): MemoryPlan {
   const { cluster, reachOf } = snapshot;
   const leaving = leavingNodes(measures);
   const stopped = new Set(measures.stops.map(({ target }) => target));
@@ -135,7 +135,7 @@ export function planMemory(snapshot: PlacementSnapshot, measures: Measures, rais
     .filter(({ nodes, hasToMove }) => !hasToMove || nodes.length > 0);
   const whole = packWithFewRestarts(capacities, candidates);
   if (whole) return { stops: [], moves: whole.moves };
-  const kept = keepWhatFits(capacities, [], inOrderOfClaim(cluster, candidates, raised));
+  const kept = keepWhatFits(capacities, [], inOrderOfClaim(cluster, candidates, claims));
   const packing = packWithFewRestarts(capacities, kept) ?? new Packing(capacities, []);
   const running = new Set(kept);
   const stops = candidates.filter((candidate) => !running.has(candidate));

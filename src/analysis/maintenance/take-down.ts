@@ -9,9 +9,12 @@ import { candidatesOf } from '../../run/placements';
 import type { ClusterState } from '../../run/state';
 import type { TraceEvent } from '../../run/trace';
 import { liveFromPriority, priorities } from '../../simulation/rules';
+import { largestFirstBy } from '../../util/arrays';
 import { lossFor, type Loss } from '../failures/losses';
 import { findService } from '../failures/services';
-import { leavingNodes, type Measures } from './measures';
+import { groupMemoryMb } from '../placement/snapshot';
+import { targetsStoppedAfterMoves } from './domain';
+import { leavingNodes, type Measures, type Stop } from './measures';
 import { isOn, machineNames, movesOf, preemptedIn, runsMachines, tryMove } from './moves';
 import { needsRestartToMove, performMoves, tryAnyMove, tryOfflineMove } from './role-moves';
 import { isGroupOnline, isMachineOnline, ownerOf, perform, roundUp, waitForGroups, type PlanRun } from './plan-run';
@@ -119,10 +122,7 @@ function pauseNodes(run: PlanRun, measures: Measures): void {
   );
 }
 
-type Departure = Omit<
-  DrainedHost,
-  'host' | 'measures' | 'from_ms' | 'drained_ms' | 'preempted' | 'stoppedFirst' | 'stopped'
->;
+type Departure = Omit<DrainedHost, 'host' | 'measures' | 'from_ms' | 'drained_ms' | 'preempted' | 'stoppedFirst'>;
 
 function unclusteredOn({ virtualMachines }: Cluster, measures: Measures): readonly string[] {
   const keys = leavingNodes(measures).map(({ key }) => key);
@@ -132,20 +132,30 @@ function unclusteredOn({ virtualMachines }: Cluster, measures: Measures): readon
     .map(({ name }) => name);
 }
 
-/** Switches replicas over, and empties the nodes. Returns what has moved, and what has not. */
-function emptyNodes(cluster: Cluster, run: PlanRun, measures: Measures): Departure {
+/** Moves what can move live, the highest priority first, as a drain would. */
+function moveLive(run: PlanRun, groups: readonly Group[]): readonly Group[] {
+  return groups
+    .toSorted(largestFirstBy((group) => [priorities[group.values.priority], groupMemoryMb(group)]))
+    .filter((group) => runsMachines(run, group) && tryMove(run, group, ['live']));
+}
+
+/** Switches replicas over, and empties the nodes. `lastStops` follow the live moves. Returns what has moved, and what has not. */
+function emptyNodes(cluster: Cluster, run: PlanRun, measures: Measures, lastStops: readonly Stop[]): Departure {
   const { state } = run;
   const hosts = leavingNodes(measures);
   const firstEvent = run.events.length;
   const homes = new Map(hosts.flatMap((host) => groupsOn(cluster, run, [host]).map((group) => [group, host])));
-  const own = groupsOn(cluster, run, hosts);
+  const own = groupsOn(cluster, run, hosts).filter((group) => !lastStops.some(({ target }) => target === group));
   const machines = machineNames(own).filter((name) => isMachineOnline(state, name));
   const roles = own.filter((group) => isOtherRole(group) && isGroupOnline(state, group));
 
   switchOver(run, measures.switchovers);
   const failovers = measures.isPlainDrain ? failOverDatabases(run, roles) : [];
   const memoryMoves = performMoves(cluster, run, measures, measures.moves);
-  const movedFirst = measures.stopsCluster ? [] : hosts.flatMap((host) => drain(cluster, run, host, measures));
+  const waiting = own.filter((group) => isOn(state, group, hosts));
+  const movedLive = lastStops.length > 0 ? moveLive(run, waiting) : [];
+  const stopped = stopInOrder(cluster, run, lastStops);
+  const movedAhead = measures.stopsCluster ? [] : hosts.flatMap((host) => drain(cluster, run, host, measures));
 
   const moveOf = (group: Group): GroupMove => ({ group: group.name, to: ownerOf(state, group) });
   const events = run.events.slice(firstEvent);
@@ -171,7 +181,8 @@ function emptyNodes(cluster: Cluster, run: PlanRun, measures: Measures): Departu
     memoryMoves,
     roleMoves: movedRoles.map(moveOf),
     failovers: failovers.map(moveOf),
-    movedFirst: movedFirst.map(moveOf),
+    movedFirst: [...movedLive, ...movedAhead].map(moveOf),
+    stopped,
     stuck,
     lackingMemory: left.filter((group) => isStuck(group) && isRejectedForMemory(events, group)),
     leftBehind: left.filter((group) => run.whyLeftBehind(group) !== undefined),
@@ -199,9 +210,12 @@ export function takeDown(cluster: Cluster, run: PlanRun, measures: Measures): Dr
   const firstEvent = run.events.length;
   // What is stopped can have the witness.
   keepQuorum(run, measures);
-  const stopped = stopInOrder(cluster, run, measures.stops);
+  const last = targetsStoppedAfterMoves(cluster, measures);
+  const lastStops = measures.stops.filter(({ target }) => last.includes(target));
+  const firstStops = measures.stops.filter((stop) => !lastStops.includes(stop));
+  const stopped = stopInOrder(cluster, run, firstStops);
   pauseNodes(run, measures);
-  const departure = emptyNodes(cluster, run, measures);
+  const departure = emptyNodes(cluster, run, measures, lastStops);
   switchOff(cluster, run, measures);
   return {
     ...departure,
@@ -210,7 +224,7 @@ export function takeDown(cluster: Cluster, run: PlanRun, measures: Measures): Dr
     from_ms,
     drained_ms: roundUp(run.now_ms),
     preempted: preemptedIn(cluster, run.events.slice(firstEvent)),
-    stopped,
+    stopped: [...stopped, ...departure.stopped],
     stoppedFirst: measures.stops.flatMap(({ target }) =>
       target.kind === 'group' && !target.guestCluster ? target : [],
     ),

@@ -10,6 +10,7 @@ import { ownerIn } from '../placement/snapshot';
 import { isClusterStop } from '../result/quorum-loss';
 import { withOwners } from '../variants/with-owners';
 import { withNodeValues } from '../variants/with-values';
+import { lacksDomainAt } from './domain';
 import type { Measures, Stop, StopTarget } from './measures';
 import { settledRun, type PlanRun } from './plan-run';
 import type { DrainedHost } from './step';
@@ -30,6 +31,7 @@ export interface MeasuresResult {
   readonly down: readonly Stop[];
   /** The services and applications that are off, whether they were stopped or not. */
   readonly off: readonly Subject[];
+  readonly lacksDomain: boolean;
   /** The outages that end by themselves. */
   readonly interruptions: number;
 }
@@ -79,6 +81,7 @@ export function tryMeasures(cluster: Cluster, run: PlanRun, measures: Measures, 
       ({ target }) => subjectKey(target),
     ),
     off: open.map(({ subject }) => subject),
+    lacksDomain: lacksDomainAt(events, Infinity),
     interruptions: caused.length - open.length,
   };
 }

@@ -1,4 +1,5 @@
 /** The actions of one step of a plan as instructions for an administrator, each with its reason. */
+import { targetsStoppedAfterMoves } from '../../analysis/maintenance/domain';
 import type { Measures } from '../../analysis/maintenance/measures';
 import { restartedRoles } from '../../analysis/maintenance/role-moves';
 import type { MaintenanceStep } from '../../analysis/maintenance/plan';
@@ -150,7 +151,7 @@ function describeResume(part: Part): Words {
 }
 
 function describeMoves(part: Part): Words {
-  const { measures, actions, isAfterWork } = part;
+  const { cluster, measures, actions, isAfterWork } = part;
   if (isAfterWork) return [`Move ${formatMoves(part)}`];
   const moved = namesIn(actions, 'GROUP');
   const drained = namesIn(actions, 'NODE', 'drain node');
@@ -160,6 +161,8 @@ function describeMoves(part: Part): Words {
   const text = capitalised([...byHand, ...drain].join(', and ') || `stop the cluster service on ${formatList(others)}`);
   if (moved.length === 0) return [text];
   if (measures.moves.length > 0) return [text, 'A drain would not find the best node for each role.'];
+  if (drained.length === 0 && targetsStoppedAfterMoves(cluster, measures).length > 0)
+    return [text, 'Live migration needs a domain controller.'];
   if (others.length > 0) return [text, `${formatSome(others)} cannot be drained.`];
   return [text, `A drain would not move ${moved.length === 1 ? 'it' : 'them'} live.`];
 }

@@ -87,6 +87,8 @@ const explanations: Readonly<Record<InterruptionReason, string>> = {
   reconnect: 'After a move to another subnet, clients need the reconnect_time to find the new address.',
   device: 'A virtual machine with an assigned device cannot move live: it is shut down, and starts on the other node.',
   restarted: 'A virtual machine cannot continue on other processors: it is shut down, and starts on the other node.',
+  no_domain:
+    'Live migration needs a domain controller, and none runs meanwhile. A virtual machine goes offline to move.',
   saved: 'A role with other resources than virtual machines and disks cannot move live: it goes offline to move.',
   member: 'A role of a guest cluster stops with its virtual machine.',
   moved: 'Roles without virtual machines cannot move live: they go offline, and come online on the other node.',

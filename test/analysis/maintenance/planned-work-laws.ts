@@ -2,6 +2,7 @@
 import { faultAction } from '../../../src/analysis/failures/faults';
 import { findService, type Service } from '../../../src/analysis/failures/services';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { redundantTargets } from '../../../src/analysis/maintenance/dependents';
 import type { MaintenanceRun } from '../../../src/analysis/maintenance/plan';
 import { actionAt, isGroupOnline, ownerOf } from '../../../src/analysis/maintenance/plan-run';
 import { simulateMaintenance } from '../../../src/analysis/maintenance/plan-runs';
@@ -29,13 +30,14 @@ function priorityOf({ group }: Service): number {
   return group ? priorities[group.values.priority] : Infinity;
 }
 
-/** A virtual machine that something else needs can take the memory of the others of its priority. */
+/** A virtual machine that something else needs can take the memory of the others of its priority, and a domain controller that of any. */
 function claimOf(cluster: Cluster, service: Service): number {
   const { guestClusters, nlbClusters, applications, groups } = cluster;
+  if (service.group && controllerTargets(cluster).includes(service.group)) return Infinity;
   const members = [...guestClusters.all, ...nlbClusters.all, ...applications.all].flatMap((owner) => [
     ...membersBehind(cluster, owner),
   ]);
-  const providers = [...controllerTargets(cluster), ...groups.all.flatMap((group) => targetsNeededBy(cluster, group))];
+  const providers = groups.all.flatMap((group) => targetsNeededBy(cluster, group));
   const isNeeded = [...members, ...providers].some((needed) => needed === service.machine || needed === service.group);
   return priorityOf(service) + Number(isNeeded);
 }
@@ -54,7 +56,8 @@ function needlessStops(
   const moved = plan.updates.flatMap(({ moves }) => moves.map(({ machine }) => machine));
   const claims = services.filter(({ name }) => moved.includes(name)).map((service) => claimOf(cluster, service));
   const highestMoved = Math.max(...claims);
-  const preempted = off.filter((service) => priorityOf(service) < highestMoved);
+  const isRedundant = ({ group }: Service): boolean => group !== undefined && redundantTargets(cluster).has(group);
+  const preempted = off.filter((service) => priorityOf(service) - Number(isRedundant(service)) < highestMoved);
   // What needs a preempted role is off with it.
   const followsPreempted = (service: Service): boolean =>
     preempted.length > 0 &&

@@ -150,6 +150,17 @@ describe('where memory is short', () => {
     expect(namesOf(planFor(rooms({ roles }), 'site Hall').stopped)).toMatch(/^M1 M2( G)?$/);
   });
 
+  it.each(sharedServices)('a second member of %s stops before a role without an alternative', (_, service) => {
+    const members = [machine('M1', 'A1', 30), machine('M2', 'A2', 30)];
+    const roles = [machine('R1', 'A1', 60), machine('R2', 'A2', 60), ...members, machine('Only', 'H1', 35), service];
+    expect(namesOf(planFor(rooms({ roles }), 'site Hall').stopped)).toMatch(/^M[12]$/);
+  });
+
+  it('the last domain controller takes the place of a higher priority', () => {
+    const roles = [machine('R1', 'A1', 97), machine('R2', 'A2', 98), machine('DC', 'H1', 4, 'priority = low')];
+    expect(namesOf(planFor(rooms({ cluster: 'domain_controllers = [DC]', roles }), 'site Hall').stopped)).toBe('R2');
+  });
+
   it('stops one role that could stay, rather than a file server and its user', () => {
     const user = 'group User { owner = A2  virtual_machine User { memory = 4GB  vhd "\\\\Files\\VMs\\user.vhdx" } }';
     const roles = [...full, user, machine('Files', 'H1', 50)];
@@ -161,6 +172,21 @@ describe('where memory is short', () => {
     const plan = planFor(rooms({ roles }), 'site Hall');
     expect(plan.interrupted).toEqual([]);
     expect(actionsOf(plan, 'move group')).toMatch(/^move group L to A1 live, move group S to A2 live, /);
+  });
+});
+
+describe('if the only domain controller cannot run', () => {
+  const ownStorage =
+    'storage NAS { site = Hall }\ndisk V2 { storage = NAS  shared_volume = true  volume "C:\\ClusterStorage\\V2" }';
+
+  it.each([
+    ['is not clustered', 'virtual_machine DC { host = H1  memory = 4GB }'],
+    ['has its files in the site', `${ownStorage}\n${machine('DC', 'H1', 4, '', 'V2')}`],
+    ['runs elsewhere, with its files in the site', `${ownStorage}\n${machine('DC', 'A1', 4, '', 'V2')}`],
+  ])('because it %s, the others move live in both directions', (_, controller) => {
+    const roles = [controller, machine('M', 'H1', 8), machine('Low', 'H2', 8, 'priority = low')];
+    const plan = planFor(rooms({ cluster: 'domain_controllers = [DC]', roles }), 'site Hall');
+    expect(namesOf(plan.interrupted.map(({ service }) => service))).toBe('DC');
   });
 });
 
