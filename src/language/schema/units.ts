@@ -166,7 +166,8 @@ export function speedsOf(text: string, areBytesUsual: boolean): readonly string[
   if (unit === undefined) return [];
   const digits = written.replace(',', '.');
   return bitsInUnit(word, areBytesUsual).flatMap((bits) => {
-    const mayBeThousands = /,\d{3}$/.test(written) || (bits > 1 && quantityWithSeparator.test(digits + unit));
+    const mayBeThousands =
+      /^[1-9]\d{0,2},\d{3}$/.test(written) || (bits > 1 && quantityWithSeparator.test(digits + unit));
     const figures = mayBeThousands ? [digits.replace('.', ''), digits] : [digits];
     return figures.map((figure) => (bits === 1 ? figure + unit : `${Number(figure) * bits}${unit}`));
   });

@@ -109,6 +109,7 @@ describe('text with one meaning', () => {
     [node('boot_time = 5 M'), node('boot_time = 5M')],
     ['network L { speed = 2,5Gbit/s }', 'network L { speed = 2.5Gbps }'],
     ['network L { speed = 2,5 Gbit/s }', 'network L { speed = 2.5Gbps }'],
+    ['network L { speed = 0,125 GB/s }', 'network L { speed = 1Gbps }'],
     ['network L { speed = 10 G }', 'network L { speed = 10Gbps }'],
     ['group G { preferred_owners = A; B }', 'group G { preferred_owners = [A, B] }'],
     ['group G { preferred_owners = [A; B] }', 'group G { preferred_owners = [A, B] }'],
