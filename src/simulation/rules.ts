@@ -105,6 +105,14 @@ export const priorities = { high: 3000, medium: 2000, low: 1000, no_auto_start: 
  */
 export const liveFromPriority = priorities.medium;
 
+/** The kinds of resource that a live migration does not interrupt. */
+export const liveMigratedKinds: ReadonlySet<string> = new Set([
+  'virtual_machine',
+  'virtual_machine_configuration',
+  'physical_disk',
+  'storage_class',
+]);
+
 /**
  * Priorities from which a group can preempt others, and from which it is never preempted (MinimumPreemptorPriority,
  * MinimumNeverPreemptPriority).

@@ -6,6 +6,7 @@ import { hasAvailabilityGroup } from '../../model/replicas';
 import type { ClusterState } from '../../run/state';
 import type { TraceEvent } from '../../run/trace';
 import { lacksDomainAt, targetsStoppedAfterMoves } from './domain';
+import { rolesToMoveBack } from './free-memory';
 import { leavingNodes, type Measures } from './measures';
 import { hasLeft, machineNames, movesOf, preemptedIn, tryMove } from './moves';
 import { performMoves, tryAnyMove } from './role-moves';
@@ -92,11 +93,16 @@ function moveBack(cluster: Cluster, run: PlanRun, departure: DrainedHost): HostU
   );
 }
 
-/** Starts what was stopped after the moves, and waits for the domain. Returns what is yet to start, and what has moved to start. */
+/**
+ * Starts what was stopped after the moves, unless a moved role has its memory, and waits for the domain. Returns what is yet to
+ * start, and what has moved to start.
+ */
 function restoreDomain(cluster: Cluster, run: PlanRun, { measures, stopped }: DrainedHost) {
   const { withCluster } = divideStarts(cluster, stopped);
   const last = targetsStoppedAfterMoves(cluster, measures);
   const first = withCluster.filter(({ targets }) => targets.some((target) => last.includes(target)));
+  if (first.some((together) => rolesToMoveBack(cluster, run, together).length > 0))
+    return { laterStarts: withCluster, moves: [] };
   const moves = startInOrder(cluster, run, measures, first);
   if (last.length > 0) run.wait(() => !lacksDomainAt(run.events, run.now_ms));
   return { laterStarts: withCluster.filter((together) => !first.includes(together)), moves };

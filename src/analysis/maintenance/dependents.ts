@@ -57,20 +57,25 @@ export function rankOf({ priority, members }: Dependent): number {
   return priority ?? Math.max(0, ...members.map(priorityOf));
 }
 
-function alternativesIn(need: Need<Member>): readonly Member[] {
+function alternativesIn(need: Need<Member>): readonly (readonly Member[])[] {
   if (need.kind !== 'some') return [];
-  return need.enough < need.of.length ? elementsIn(need.of) : need.of.flatMap(alternativesIn);
+  return need.enough < need.of.length ? [elementsIn(need.of)] : need.of.flatMap(alternativesIn);
 }
 
-/** Returns the roles for which a guest cluster, an NLB cluster or an application has an alternative. */
-export const redundantTargets = memoize((cluster: Cluster): ReadonlySet<StopTarget> => {
+/** Returns the roles for which a guest cluster, an NLB cluster or an application has alternatives, each with these. */
+export const alternativesByTarget = memoize((cluster: Cluster): ReadonlyMap<StopTarget, readonly StopTarget[]> => {
   // Guest clusters come last, because their roles are interrupted to leave a member.
   const owners = [...cluster.applications.all, ...cluster.nlbClusters.all, ...cluster.guestClusters.all];
-  const units = owners
-    .flatMap((owner) => alternativesIn(needOfMember(cluster, owner)))
-    .flatMap((member) => unitOfMember(cluster, member) ?? [])
-    .filter((unit) => unit.kind === 'group' || unit.kind === 'virtual_machine');
-  return new Set(units.map((unit) => stopTargetOf(cluster, unit)));
+  const found = new Map<StopTarget, StopTarget[]>();
+  for (const members of owners.flatMap((owner) => alternativesIn(needOfMember(cluster, owner)))) {
+    const targets = members
+      .flatMap((member) => unitOfMember(cluster, member) ?? [])
+      .filter((unit) => unit.kind === 'group' || unit.kind === 'virtual_machine')
+      .map((unit) => stopTargetOf(cluster, unit));
+    for (const target of targets)
+      found.set(target, [...(found.get(target) ?? []), ...targets.filter((other) => other !== target)]);
+  }
+  return found;
 });
 
 const highestFirst = Object.values(priorities).toSorted((left, right) => right - left);
@@ -78,7 +83,7 @@ const highestFirst = Object.values(priorities).toSorted((left, right) => right -
 /** Within a priority, it counts what has members, then all that is off, and then what has no alternative. */
 function costOfPriority(cluster: Cluster, off: readonly Dependent[]): readonly number[] {
   const isRedundant = ({ targets }: Dependent): boolean =>
-    targets.some((target) => redundantTargets(cluster).has(target));
+    targets.some((target) => alternativesByTarget(cluster).has(target));
   const withMembers = off.filter(({ members }) => members.length > 0);
   return [withMembers.length, off.length, off.filter((dependent) => !isRedundant(dependent)).length];
 }
@@ -88,5 +93,5 @@ export function costOf(cluster: Cluster, result: MeasuresResult): readonly numbe
   const off = dependentsOff(cluster, result);
   const byPriority = highestFirst.map((priority) => off.filter((dependent) => rankOf(dependent) === priority));
   const figures = byPriority.flatMap((ranked) => costOfPriority(cluster, ranked));
-  return [Number(result.losesData), Number(result.measures.stopsCluster), ...figures];
+  return [Number(result.losesData), Number(result.measures.stopsCluster), ...figures, result.interruptions];
 }

@@ -1,4 +1,4 @@
-/** Live migration needs the domain. A plan therefore stops its last controllers after the moves, and starts them before the moves back. */
+/** Live migration and network names need the domain. A plan therefore stops its last controllers after the moves, and starts them before the moves back. */
 import type { Cluster } from '../../model/cluster';
 import { domainControllersOf } from '../../model/needs/needs';
 import type { TraceEvent } from '../../run/trace';

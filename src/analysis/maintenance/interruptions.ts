@@ -14,6 +14,8 @@ import { distinct, groupBy } from '../../util/arrays';
 import { lossIn, withParts, blamedReason, longestObstacle, lossFor, type Loss } from '../failures/losses';
 import type { DownReason } from '../failures/reasons';
 import { findService, type Service } from '../failures/services';
+import { hasLiveMigration } from '../../model/workgroup';
+import { liveMigratedKinds } from '../../simulation/rules';
 import { lacksDomainAt } from './domain';
 import { isForMemory, type Stop } from './measures';
 import { machineNames } from './moves';
@@ -208,15 +210,22 @@ function stopOf(
   });
 }
 
-function reasonOfOfflineMove(events: Run['events'], { group, machine }: Service, at_ms: number): InterruptionReason {
+function reasonOfOfflineMove(
+  cluster: Cluster,
+  { events }: Run,
+  { group, machine }: Service,
+  at_ms: number,
+): InterruptionReason {
   if (group && startingMachines(group).some(hasDevices)) return 'device';
   if (!machine) return 'moved';
-  return lacksDomainAt(events, at_ms) ? 'no_domain' : 'saved';
+  const couldMoveLive = hasLiveMigration(cluster) && group?.resources.every(({ kind }) => liveMigratedKinds.has(kind));
+  return couldMoveLive && lacksDomainAt(events, at_ms) ? 'no_domain' : 'saved';
 }
 
 /** Returns the gravest of the reasons that the engine has recorded for an outage, in the words of a plan. */
 function reasonInPlan(
-  { events }: Run,
+  cluster: Cluster,
+  run: Run,
   service: Service,
   outage: Outage,
   steps: readonly HostUpdate[],
@@ -245,7 +254,8 @@ function reasonInPlan(
   if (isStuck) reasons.push('stuck');
   const gravest = interruptionReasons.find((reason) => reasons.includes(reason));
   return (
-    gravest ?? (waits.some(({ why }) => why === 'moving') ? reasonOfOfflineMove(events, service, from_ms) : 'other')
+    gravest ??
+    (waits.some(({ why }) => why === 'moving') ? reasonOfOfflineMove(cluster, run, service, from_ms) : 'other')
   );
 }
 
@@ -294,7 +304,7 @@ export function interruptionsIn(
   for (const outage of run.outages) {
     const service = findService(cluster, outage.subject);
     if (!service) continue;
-    const why = reasonInPlan(run, service, outage, steps, breakdowns);
+    const why = reasonInPlan(cluster, run, service, outage, steps, breakdowns);
     const key = `${service.position} ${why}`;
     const before = found.get(key);
     const host = stepAt(steps, outage.from_ms)?.host ?? '';
@@ -347,7 +357,7 @@ export function waitingFor(
     // It runs, so a second failure can stop it.
     const waitsForClients = outage.waits.findLast(({ from_ms }) => from_ms < started_ms)?.why === 'reconnect';
     const service = isOpen && !waitsForClients ? findService(cluster, outage.subject) : undefined;
-    return service && !['quorum', 'storage'].includes(reasonInPlan(run, service, outage, steps, breakdowns))
+    return service && !['quorum', 'storage'].includes(reasonInPlan(cluster, run, service, outage, steps, breakdowns))
       ? [service]
       : [];
   });

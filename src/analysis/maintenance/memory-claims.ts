@@ -1,7 +1,7 @@
 /** Tries other choices of the roles that stop for memory, and keeps the one that costs least. */
 import type { Cluster } from '../../model/cluster';
 import { largestFirstBy } from '../../util/arrays';
-import { costOf, dependentsOff, priorityOf, rankOf, redundantTargets, type Dependent } from './dependents';
+import { alternativesByTarget, costOf, dependentsOff, priorityOf, rankOf, type Dependent } from './dependents';
 import { isDownFor, isForMemory, type Measures, type StopTarget } from './measures';
 import type { Claims } from './memory-plan';
 import { controllerTargets, targetsNeededBy } from './stop-order';
@@ -49,12 +49,22 @@ function withMissedRoles(cluster: Cluster, dependent: Dependent, start: Choice, 
   return tried ? cheaperOf(cluster, start, withMissedRoles(cluster, dependent, tried, tryClaims)) : start;
 }
 
-/** Checks whether a role with an alternative runs while another of its priority, which has none, is stopped for memory. */
-function couldMakeRoom(cluster: Cluster, redundant: StopTarget, { claims, result }: Choice): boolean {
+/**
+ * Returns the claims with which a running role that has alternatives stops first in its priority. That can save a role without
+ * any, or the interruption of leaving one of its alternatives. Undefined if it cannot.
+ */
+function claimsWithout(cluster: Cluster, redundant: StopTarget, { claims, result }: Choice): Claims | undefined {
   const { stops } = result.measures;
-  const isRunning = !stops.some(({ target }) => target === redundant);
-  const rivals = stops.filter(isForMemory).filter(({ target }) => priorityOf(target) === priorityOf(redundant));
-  return isRunning && !claims.has(redundant) && rivals.some(({ target }) => !redundantTargets(cluster).has(target));
+  if (claims.has(redundant) || stops.some(({ target }) => target === redundant)) return undefined;
+  const priority = priorityOf(redundant);
+  const alternatives = alternativesByTarget(cluster);
+  const rivals = stops
+    .filter((stop) => isForMemory(stop) && priorityOf(stop.target) === priority)
+    .map(({ target }) => target);
+  const substitute = rivals.find((rival) => alternatives.get(redundant)?.includes(rival));
+  const lowered = new Map([...claims, [redundant, priority - 1]]);
+  if (substitute) return result.interruptions > 0 ? lowered.set(substitute, priority + 1) : undefined;
+  return rivals.some((rival) => !alternatives.has(rival)) ? lowered : undefined;
 }
 
 /** `beside`: the measures that are needed whatever memory the nodes have. */
@@ -72,9 +82,9 @@ export function withBestClaims(
     .filter(({ targets }) => !targets.some((target) => stoppedAnyway.has(target)))
     .toSorted(largestFirstBy((dependent) => [rankOf(dependent)]));
   for (const dependent of avoidable) best = withMissedRoles(cluster, dependent, best, tryClaims);
-  for (const redundant of redundantTargets(cluster)) {
-    if (!couldMakeRoom(cluster, redundant, best)) continue;
-    const tried = tryClaims(new Map([...best.claims, [redundant, priorityOf(redundant) - 1]]));
+  for (const redundant of alternativesByTarget(cluster).keys()) {
+    const claims = claimsWithout(cluster, redundant, best);
+    const tried = claims && tryClaims(claims);
     if (tried) best = cheaperOf(cluster, best, tried);
   }
   return best.result;

@@ -11,6 +11,7 @@ import type { ClusterState } from '../../run/state';
 import { replicaSubject } from '../../run/subjects';
 import type { TraceEvent } from '../../run/trace';
 import { interventionAction } from '../recovery/steps';
+import { targetsStoppedAfterMoves } from './domain';
 import { leavingNodes, type Measures } from './measures';
 import { actionAt, eventsSince, roundUp, second_ms, type PlanRun } from './plan-run';
 import type { DrainedHost, HostUpdate } from './step';
@@ -139,7 +140,8 @@ function resumeWhen(
   forceWaitingArrays(cluster, run);
   run.wait(() => haveJoined(cluster, run, measures) && isReady());
   const resumed_ms = Math.max(boot.booted_ms, run.nextAction_ms);
-  const resumes = resumeActions(cluster, measures, resumed_ms, measures.usesFailback);
+  const failsBack = measures.usesFailback && targetsStoppedAfterMoves(cluster, measures).length === 0;
+  const resumes = resumeActions(cluster, measures, resumed_ms, failsBack);
   if (resumes.length > 0) run.perform(resumes);
   return { resumed_ms, noFailback: undefined };
 }

@@ -132,14 +132,18 @@ function unclusteredOn({ virtualMachines }: Cluster, measures: Measures): readon
     .map(({ name }) => name);
 }
 
-/** Moves what can move live, the highest priority first, as a drain would. */
-function moveLive(run: PlanRun, groups: readonly Group[]): readonly Group[] {
+/** Moves running roles in the order of a drain. A virtual machine that cannot move live yet may fit after the last stops. */
+function moveWhileDomainRuns(run: PlanRun, groups: readonly Group[]): readonly Group[] {
+  const tryToMove = (group: Group): boolean =>
+    runsMachines(run, group)
+      ? tryMove(run, group, ['live'])
+      : isOtherRole(group) && isGroupOnline(run.state, group) && tryMove(run, group, ['quick']);
   return groups
     .toSorted(largestFirstBy((group) => [priorities[group.values.priority], groupMemoryMb(group)]))
-    .filter((group) => runsMachines(run, group) && tryMove(run, group, ['live']));
+    .filter(tryToMove);
 }
 
-/** Switches replicas over, and empties the nodes. `lastStops` follow the live moves. Returns what has moved, and what has not. */
+/** Switches replicas over, and empties the nodes. `lastStops` follow the moves that need the domain. Returns what has moved, and what has not. */
 function emptyNodes(cluster: Cluster, run: PlanRun, measures: Measures, lastStops: readonly Stop[]): Departure {
   const { state } = run;
   const hosts = leavingNodes(measures);
@@ -153,7 +157,7 @@ function emptyNodes(cluster: Cluster, run: PlanRun, measures: Measures, lastStop
   const failovers = measures.isPlainDrain ? failOverDatabases(run, roles) : [];
   const memoryMoves = performMoves(cluster, run, measures, measures.moves);
   const waiting = own.filter((group) => isOn(state, group, hosts));
-  const movedLive = lastStops.length > 0 ? moveLive(run, waiting) : [];
+  const movedWithDomain = lastStops.length > 0 ? moveWhileDomainRuns(run, waiting) : [];
   const stopped = stopInOrder(cluster, run, lastStops);
   const movedAhead = measures.stopsCluster ? [] : hosts.flatMap((host) => drain(cluster, run, host, measures));
 
@@ -181,7 +185,7 @@ function emptyNodes(cluster: Cluster, run: PlanRun, measures: Measures, lastStop
     memoryMoves,
     roleMoves: movedRoles.map(moveOf),
     failovers: failovers.map(moveOf),
-    movedFirst: [...movedLive, ...movedAhead].map(moveOf),
+    movedFirst: [...movedWithDomain, ...movedAhead].map(moveOf),
     stopped,
     stuck,
     lackingMemory: left.filter((group) => isStuck(group) && isRejectedForMemory(events, group)),

@@ -242,18 +242,21 @@ function powerQuestions(context: StepContext, batch: Batch, isFirst: boolean): r
   return confirmations([paragraph(wait, `${text}. Answer when everything has started.`)], 'on');
 }
 
-/** What starts later may need a guest, such as a domain controller. After a restart, the next step may stop the other member of its cluster. */
-function isAwaited(batch: Batch, next: Batch | undefined): boolean {
+/** What starts or moves later may need a guest, such as a domain controller. After a restart, the next step may stop the other member of its cluster. */
+function isAwaited(batch: Batch, later: readonly Batch[]): boolean {
+  const [next] = later;
   const isRestart = batch.instruction.actions.some(({ phrase }) => phrase.form === 'move group');
-  return isRestart || (next !== undefined && (isStart(next) || next.form === 'start cluster'));
+  const movesLater = later.some(({ form }) => form === 'move group');
+  return isRestart || movesLater || (next !== undefined && (isStart(next) || next.form === 'start cluster'));
 }
 
 /** The hosts do not see when a guest serves. */
 function bootQuestions(batches: readonly Batch[], index: number): readonly string[] {
-  const [batch, next] = batches.slice(index);
+  const [batch, ...later] = batches.slice(index);
+  const [next] = later;
   const time_ms = batch?.actions[0]?.time_ms;
   const isLastOfItsTime = !next || !isStart(next) || next.actions[0]?.time_ms !== time_ms;
-  if (!batch || !isStart(batch) || !isLastOfItsTime || !isAwaited(batch, next)) return [];
+  if (!batch || !isStart(batch) || !isLastOfItsTime || !isAwaited(batch, later)) return [];
   const started = batches.flatMap(({ actions }) => actions).filter((action) => action.time_ms === time_ms);
   return confirmations([`Wait until this has started and serves: ${started.map(subjectOf).join(', ')}.`], 'up');
 }

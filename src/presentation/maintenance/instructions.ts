@@ -145,6 +145,13 @@ function formatMoves({ actions, movedFirst }: Part): string {
   return series.map(({ node, roles }) => `${formatSome(roles, maxNames)} to ${node}`).join(', then ');
 }
 
+function describeStops(part: Part): Words {
+  const { cluster, measures, actions } = part;
+  const names = new Set(actions.map((action) => targetOf(cluster, action)));
+  const stops = measures.stops.filter(({ target }) => names.has(target.name));
+  return [`Shut down ${formatTargets(part)}`, describeStopReasons(stops)];
+}
+
 function describeResume(part: Part): Words {
   const failsBack = part.actions.some(({ phrase }) => phrase.options.includes('failback'));
   return [`Resume ${formatNames(part, 'NODE')}${failsBack ? ', and move the roles back' : ''}`];
@@ -162,7 +169,7 @@ function describeMoves(part: Part): Words {
   if (moved.length === 0) return [text];
   if (measures.moves.length > 0) return [text, 'A drain would not find the best node for each role.'];
   if (drained.length === 0 && targetsStoppedAfterMoves(cluster, measures).length > 0)
-    return [text, 'Live migration needs a domain controller.'];
+    return [text, 'Roles need a domain controller to move.'];
   if (others.length > 0) return [text, `${formatSome(others)} cannot be drained.`];
   return [text, `A drain would not move ${moved.length === 1 ? 'it' : 'them'} live.`];
 }
@@ -207,7 +214,7 @@ function describeVotes(text: string, { isAfterWork }: Part): Words {
 }
 
 const wordings: Readonly<Record<InstructionKind, (part: Part) => Words>> = {
-  stop: (part) => [`Shut down ${formatTargets(part)}`, describeStopReasons(part.measures.stops)],
+  stop: describeStops,
   start: (part) => [`Start ${formatTargets(part)}`],
   giveVotes: (part) => describeVotes(`Give ${formatNames(part, 'NODE')} a vote`, part),
   takeVotes: (part) => describeVotes(`Take the vote from ${formatNames(part, 'NODE')}`, part),

@@ -80,7 +80,7 @@ const explanations: Readonly<Record<InterruptionReason, string>> = {
   storage: 'The pool or Cluster Shared Volume with the data is offline meanwhile.',
   stuck: 'What a drain cannot move stops when its node shuts down, and starts again when a node can take it.',
   stopped: 'It could not run during the work, and is shut down before.',
-  preempted: 'There is not enough memory for all roles, and those of higher priority come first.',
+  preempted: 'There is not enough memory for all roles.',
   other:
     'A resource fails, or something that it needs does, such as a file server or the path to its storage. Simulate the plan to see why.',
   replica: 'The Cluster Shared Volume with the data is unavailable until its replica has taken over.',

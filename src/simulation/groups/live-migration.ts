@@ -10,18 +10,11 @@ import { isUp, takesGroups } from '../questions/nodes';
 import { obstacleBesidesMemory } from '../questions/obstacles';
 import { machineWithDevices } from '../questions/ties';
 import { followMachineStorage } from '../resources/storage-loss';
-import { ruleDetails, timings, type RuleId } from '../rules';
+import { liveMigratedKinds, ruleDetails, timings, type RuleId } from '../rules';
 import { record, type Engine, type QueuedMigration } from '../state/engine';
 import { cancel, rankOf, schedule } from '../state/planning';
 import type { GroupRun, MigrationLink, LiveMigration, NodeRun, ResourceRun } from '../state/records';
 import { setIncoming, setOwner } from './ownership';
-
-const liveMigratedKinds = new Set([
-  'virtual_machine',
-  'virtual_machine_configuration',
-  'physical_disk',
-  'storage_class',
-]);
 
 /** Returns the virtual machines of the group that run. */
 export function runningMachines(group: GroupRun): readonly ResourceRun[] {

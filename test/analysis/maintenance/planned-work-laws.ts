@@ -2,7 +2,7 @@
 import { faultAction } from '../../../src/analysis/failures/faults';
 import { findService, type Service } from '../../../src/analysis/failures/services';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import { redundantTargets } from '../../../src/analysis/maintenance/dependents';
+import { alternativesByTarget } from '../../../src/analysis/maintenance/dependents';
 import type { MaintenanceRun } from '../../../src/analysis/maintenance/plan';
 import { actionAt, isGroupOnline, ownerOf } from '../../../src/analysis/maintenance/plan-run';
 import { simulateMaintenance } from '../../../src/analysis/maintenance/plan-runs';
@@ -56,7 +56,7 @@ function needlessStops(
   const moved = plan.updates.flatMap(({ moves }) => moves.map(({ machine }) => machine));
   const claims = services.filter(({ name }) => moved.includes(name)).map((service) => claimOf(cluster, service));
   const highestMoved = Math.max(...claims);
-  const isRedundant = ({ group }: Service): boolean => group !== undefined && redundantTargets(cluster).has(group);
+  const isRedundant = ({ group }: Service): boolean => group !== undefined && alternativesByTarget(cluster).has(group);
   const preempted = off.filter((service) => priorityOf(service) - Number(isRedundant(service)) < highestMoved);
   // What needs a preempted role is off with it.
   const followsPreempted = (service: Service): boolean =>

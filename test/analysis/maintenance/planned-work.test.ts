@@ -156,6 +156,13 @@ describe('where memory is short', () => {
     expect(namesOf(planFor(rooms({ roles }), 'site Hall').stopped)).toMatch(/^M[12]$/);
   });
 
+  it('the passive member of a guest cluster stops, so that its role is not interrupted', () => {
+    const guest = 'guest_cluster G { members = [M1, M2]  group R { owner = M1  generic_service S } }';
+    const roles = [machine('R1', 'A1', 60), machine('R2', 'A2', 90), machine('M1', 'H1', 30), machine('M2', 'A1', 30)];
+    const plan = planFor(rooms({ roles: [...roles, guest] }), 'site Hall');
+    expect(namesOf(plan.interrupted.map(({ service }) => service))).toBe('M2');
+  });
+
   it('the last domain controller takes the place of a higher priority', () => {
     const roles = [machine('R1', 'A1', 97), machine('R2', 'A2', 98), machine('DC', 'H1', 4, 'priority = low')];
     expect(namesOf(planFor(rooms({ cluster: 'domain_controllers = [DC]', roles }), 'site Hall').stopped)).toBe('R2');
@@ -187,6 +194,29 @@ describe('if the only domain controller cannot run', () => {
     const roles = [controller, machine('M', 'H1', 8), machine('Low', 'H2', 8, 'priority = low')];
     const plan = planFor(rooms({ cluster: 'domain_controllers = [DC]', roles }), 'site Hall');
     expect(namesOf(plan.interrupted.map(({ service }) => service))).toBe('DC');
+  });
+
+  const local = 'virtual_machine DC { host = H1  memory = 4GB }';
+  const planWith = (...roles: string[]) => planFor(rooms({ cluster: 'domain_controllers = [DC]', roles }), 'site Hall');
+
+  it('a role with a network name moves while it still runs', () => {
+    const role = 'group FS { owner = H1  ip_address Address  network_name Name { depends_on = Address } }';
+    expect(namesOf(planWith(local, role).stopped)).toBe('DC');
+  });
+
+  it('a role that can never move live is not said to lack the domain', () => {
+    const { interrupted } = planWith(local, machine('M', 'H1', 8, 'generic_service S'));
+    expect(interrupted.map(({ service, why }) => `${service.name} ${why}`)).toEqual(['DC stopped', 'M saved']);
+  });
+
+  it('it does not preempt another role while a moved one has its memory', () => {
+    const controller = machine('DC', 'A1', 16, 'priority = high', 'V2').replace(
+      'memory =',
+      'possible_owners = [A1, A2]  memory =',
+    );
+    const roles = [machine('R1', 'A1', 50, 'priority = low'), machine('R2', 'A2', 90), machine('M', 'H1', 40)];
+    const { interrupted } = planWith(ownStorage, controller, ...roles);
+    expect(interrupted.map(({ service, why }) => `${service.name} ${why}`)).toEqual(['DC stopped', 'M no_domain']);
   });
 });
 

@@ -48,6 +48,14 @@ describe('the words of a maintenance checklist', () => {
   });
 });
 
+it('waits for the only domain controller before it moves a role back', () => {
+  const design = `cluster C { version = "2022"  domain_controllers = [DC]  quorum { witness = "account" } }
+    defaults { node { memory = 64GB } }  node A  node B
+    virtual_machine DC { host = A  memory = 4GB }
+    group M { owner = A  virtual_machine M { memory = 8GB } }`;
+  expect(checklistFor(design, 'node A')).toMatch(/started and serves: DC\.[^]*# Move M to A\./);
+});
+
 it('puts only the drives of the first node into maintenance mode', () => {
   const script = checklistFor(racks.replace('2025', '2019').replace('four_copies', 'three_way_mirror'), 'rack Left');
   expect(script.match(/\$drives \| \w+-StorageMaintenanceMode/g)).toHaveLength(2);
