@@ -1,10 +1,11 @@
 /** Stops roles and virtual machines for the work, and starts them afterwards. A guest is shut down, not saved. */
 import { writeName } from '../../language/tokens';
+import { enforcedClasses } from '../../model/affinity';
 import type { Cluster } from '../../model/cluster';
 import type { Group, VirtualMachine } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
 import { ownProviders } from '../../model/needs/storage';
-import { machinesOf, shouldStart } from '../../model/owners';
+import { machinesOf, possibleOwners, shouldStart } from '../../model/owners';
 import type { ClusterState } from '../../run/state';
 import { distinct } from '../../util/arrays';
 import { freeMemoryForWaiting, restorePlacementFor, rolesToMoveBack, type RoleOnNode } from './free-memory';
@@ -122,6 +123,19 @@ export function waitForStart(run: PlanRun, targets: readonly StopTarget[]): void
   run.wait(() => machinesIn(targets).every((machine) => stateOfMachine(run.state, machine) !== 'starting'));
 }
 
+/** Roles that ran on one node against their anti-affinity cannot start there together. The one with more possible owners follows. */
+function withRivalsLast(cluster: Cluster, { owners, targets }: StoppedTogether): readonly StoppedTogether[] {
+  const classesOf = enforcedClasses(cluster);
+  const separated = groupsAmong(targets).filter((group) => classesOf(group).length > 0);
+  const givesWayTo = (group: Group, rival: Group): boolean =>
+    owners.get(group) === owners.get(rival) &&
+    classesOf(group).some((name) => classesOf(rival).includes(name)) &&
+    possibleOwners(cluster, group).length > possibleOwners(cluster, rival).length;
+  const last: readonly StopTarget[] = separated.filter((group) => separated.some((rival) => givesWayTo(group, rival)));
+  const first = targets.filter((target) => !last.includes(target));
+  return [first, last].map((part) => ({ owners, targets: part }));
+}
+
 /** Starts what was stopped, in reverse order, and waits. Returns the groups that have had to move for that. */
 export function startInOrder(
   cluster: Cluster,
@@ -132,11 +146,12 @@ export function startInOrder(
   const { state } = run;
   const groups = stopped.flatMap(({ targets }) => groupsAmong(targets));
   const owners = groups.map((group) => ownerOf(state, group));
-  for (const together of stopped.toReversed()) {
-    const { targets } = together;
-    run.wait(() => groupsAmong(targets).every((group) => run.isClusterOfGroupRunning(group)));
-    if (!groupsAmong(targets).every((group) => run.isClusterOfGroupRunning(group))) continue;
-    startOnOwners(cluster, run, measures, together);
+  const canStart = (target: StopTarget): boolean => target.kind !== 'group' || run.isClusterOfGroupRunning(target);
+  for (const together of stopped.toReversed().flatMap((set) => withRivalsLast(cluster, set))) {
+    run.wait(() => together.targets.every(canStart));
+    const targets = together.targets.filter(canStart);
+    if (targets.length === 0) continue;
+    startOnOwners(cluster, run, measures, { ...together, targets });
     freeMemoryForWaiting(run);
     waitForStart(run, targets);
   }

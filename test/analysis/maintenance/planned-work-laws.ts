@@ -30,16 +30,19 @@ function priorityOf({ group }: Service): number {
   return group ? priorities[group.values.priority] : Infinity;
 }
 
-/** A virtual machine that something else needs can take the memory of the others of its priority, and a domain controller that of any. */
+/** What something else needs comes first in its priority, or in that of its user. A domain controller comes before all. */
 function claimOf(cluster: Cluster, service: Service): number {
   const { guestClusters, nlbClusters, applications, groups } = cluster;
   if (service.group && controllerTargets(cluster).includes(service.group)) return Infinity;
   const members = [...guestClusters.all, ...nlbClusters.all, ...applications.all].flatMap((owner) => [
     ...membersBehind(cluster, owner),
   ]);
-  const providers = groups.all.flatMap((group) => targetsNeededBy(cluster, group));
-  const isNeeded = [...members, ...providers].some((needed) => needed === service.machine || needed === service.group);
-  return priorityOf(service) + Number(isNeeded);
+  const isMember = members.some((member) => member === service.machine);
+  const users = groups.all.filter((group) =>
+    targetsNeededBy(cluster, group).some((needed) => needed === service.group),
+  );
+  const inherited = users.map(({ values }) => priorities[values.priority]);
+  return Math.max(priorityOf(service), ...inherited) + Number(isMember || users.length > 0);
 }
 
 /** Without a plan, the element is just switched off, as if it had failed. */

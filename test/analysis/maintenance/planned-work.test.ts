@@ -440,6 +440,33 @@ describe('everything returns', () => {
     expect(actionsOf(planFor(design, 'node N2'), 'resume node')).toBe('resume node N2 no_failback');
   });
 
+  it('a role that has stopped together with that of a guest cluster which cannot form again', () => {
+    const design = String.raw`cluster C { version = "2012"  domain_controllers = [G1]  quorum { witness = Q } }
+      network LAN
+      network Heartbeat { role = cluster }
+      switch Core
+      switch A { uplinks = [Core] }
+      defaults { node { memory = 64GB  adapter NIC { switch = A  networks = [LAN, Heartbeat] } } }
+      node N1
+      node N2
+      storage SAN
+      disk Q { storage = SAN }
+      group G1 { virtual_machine G1 { memory = 4GB  state = off } }
+      group G2 { virtual_machine G2 { memory = 4GB } }
+      group G3 { virtual_machine G3 { memory = 4GB  shutdown_action = failed } }
+      group M { virtual_machine M { memory = 4GB } }
+      guest_cluster G { members = [G1, G2, G3]  quorum { witness = "\\FS\G" }  group R { ip_address IP { network = LAN } } }`;
+    const request = { of: ['cluster'], order: undefined, update_ms: 3_600_000 };
+    const { interrupted } = runToEnd(planMaintenance(clusterOf(design), request));
+    expect(namesOf(interrupted.filter(({ staysDown }) => staysDown).map(({ service }) => service))).toBe('G');
+  });
+
+  it('a role with one possible owner, which it shares with another against their affinity rule', () => {
+    const tied = machine('Tied', 'N2', 4).replace('memory =', 'possible_owners = [N2]  memory =');
+    const rule = 'affinity_rule Apart { kind = different_node  groups = [Tied, Free] }';
+    expect(planFor(pair(withCloud, '', '', tied, machine('Free', 'N2', 4), rule), 'cluster').isPossible).toBe(true);
+  });
+
   it('a role whose memory the load balancer has given away', () => {
     const other = [
       'storage Other',
