@@ -39,8 +39,8 @@ function nodesThatLose(
 
 /**
  * Returns the sets of nodes that may be worth shutting down too, the smallest first: those that would drop out of the cluster,
- * those that lose one network or storage, those that lose the most, and each node of a virtual SAN, which could otherwise split.
- * A run shows which losses matter. Each set leaves one of the nodes.
+ * the other side of that split, those that lose one network or storage, those that lose the most, and each node of a virtual SAN,
+ * which could otherwise split. A run shows which losses matter. Each set leaves one of the nodes.
  */
 export function nodesToTry(
   cluster: Cluster,
@@ -51,11 +51,10 @@ export function nodesToTry(
   const losing = nodesThatLose(cluster, element, others);
   const lost = distinct(losing.flatMap(({ loses }) => loses.map(subjectKey)));
   const counts = distinct(losing.map(({ loses }) => loses.length));
-  const dropping = others
-    .filter(({ name }) => droppingOut.includes(name))
-    .map((node) => losing.find((leaving) => leaving.node === node) ?? { node, loses: [] });
+  const all = others.map((node) => losing.find((leaving) => leaving.node === node) ?? { node, loses: [] });
   const sets = [
-    dropping,
+    all.filter(({ node }) => droppingOut.includes(node.name)),
+    all.filter(({ node }) => !droppingOut.includes(node.name)),
     ...lost.map((key) => losing.filter(({ loses }) => loses.some((loss) => subjectKey(loss) === key))),
     ...counts.map((count) => losing.filter(({ loses }) => loses.length >= count)),
     ...losing.filter(({ node }) => arraysOf(cluster).some(({ place }) => place === node)).map((own) => [own]),

@@ -136,6 +136,15 @@ function withRivalsLast(cluster: Cluster, { owners, targets }: StoppedTogether):
   return [first, last].map((part) => ({ owners, targets: part }));
 }
 
+/** A virtual machine that is not clustered needs the cluster if it has files on a shared volume. */
+function hasItsCluster(cluster: Cluster, run: PlanRun, target: StopTarget): boolean {
+  if (target.kind === 'group') return run.isClusterOfGroupRunning(target);
+  const usesVolume = ownProviders(cluster, target).some(
+    (provider) => provider.kind === 'disk' && provider.values.shared_volume,
+  );
+  return !usesVolume || run.state.get('cluster', cluster.name, 'state') === 'running';
+}
+
 /** Starts what was stopped, in reverse order, and waits. Returns the groups that have had to move for that. */
 export function startInOrder(
   cluster: Cluster,
@@ -146,7 +155,7 @@ export function startInOrder(
   const { state } = run;
   const groups = stopped.flatMap(({ targets }) => groupsAmong(targets));
   const owners = groups.map((group) => ownerOf(state, group));
-  const canStart = (target: StopTarget): boolean => target.kind !== 'group' || run.isClusterOfGroupRunning(target);
+  const canStart = (target: StopTarget): boolean => hasItsCluster(cluster, run, target);
   for (const together of stopped.toReversed().flatMap((set) => withRivalsLast(cluster, set))) {
     run.wait(() => together.targets.every(canStart));
     const targets = together.targets.filter(canStart);

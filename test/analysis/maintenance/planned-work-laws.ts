@@ -8,11 +8,13 @@ import { actionAt, isGroupOnline, ownerOf } from '../../../src/analysis/maintena
 import { simulateMaintenance } from '../../../src/analysis/maintenance/plan-runs';
 import { controllerTargets, targetsNeededBy } from '../../../src/analysis/maintenance/stop-order';
 import type { WorkElement } from '../../../src/analysis/maintenance/work-element';
+import { enforcedClasses } from '../../../src/model/affinity';
 import { membersBehind } from '../../../src/model/applications';
 import type { Cluster } from '../../../src/model/cluster';
 import type { Server, VirtualMachine } from '../../../src/model/elements';
 import { allGroups, membersOf } from '../../../src/model/guest-clusters';
 import { domainControllersOf } from '../../../src/model/needs/needs';
+import { ownProviders } from '../../../src/model/needs/storage';
 import { dataLossIn } from '../../../src/run/data-loss';
 import { endState } from '../../../src/run/state';
 import type { Outage, Run, TraceEvent } from '../../../src/run/trace';
@@ -79,14 +81,23 @@ function needlessStops(
 function lostByRestart(simulator: FailureSimulator): readonly Service[] {
   const { cluster } = simulator;
   const atRest = endState(simulator.atRest.run);
-  const roles = allGroups(cluster).filter(
-    (role) => isGroupOnline(atRest, role) && atRest.get('node', ownerOf(atRest, role), 'state') !== 'paused',
+  const roles = allGroups(cluster).filter((role) => isGroupOnline(atRest, role));
+  const paused = cluster.nodes.all.filter(
+    ({ name, values }) => values.state === 'paused' && roles.some((role) => ownerOf(atRest, role) === name),
   );
+  const resumes = paused.map(({ name }) => actionAt(hour_ms / 2, `resume node "${name}"`));
   const orders = roles.flatMap(({ name }, index) => [
     actionAt((index + 1) * hour_ms, `offline group "${name}"`),
     actionAt((index + 1) * hour_ms + 300_000, `online group "${name}"`),
   ]);
-  return servicesWith(cluster, simulator.run(orders), ({ to_ms }) => to_ms === null);
+  const lost = servicesWith(cluster, simulator.run([...resumes, ...orders]), ({ to_ms }) => to_ms === null);
+  // Of two roles that have no way to run apart, the order of their starts decides which stays down.
+  const classesOf = ({ group }: Service): readonly string[] => (group ? enforcedClasses(cluster)(group) : []);
+  const contested = lost.flatMap(classesOf);
+  return [
+    ...lost,
+    ...simulator.services.filter((service) => classesOf(service).some((name) => contested.includes(name))),
+  ];
 }
 
 /** A guest cluster without roles has nothing to stop. */
@@ -142,7 +153,8 @@ function violationsOf(simulator: FailureSimulator, element: WorkElement, plan: M
 function cannotStartAgain(cluster: Cluster, { updates }: MaintenanceRun): boolean {
   const controllers = domainControllersOf(cluster);
   const isOutside = (controller: Server | VirtualMachine): boolean =>
-    controller.kind === 'server' || controller.group === '';
+    controller.kind === 'server' ||
+    (controller.group === '' && ownProviders(cluster, controller).every(({ kind }) => kind !== 'disk'));
   const needsItself = cluster.version.startsWith('2008') && controllers.length > 0 && !controllers.some(isOutside);
   return needsItself && updates.some(({ measures }) => measures.stops.length > 0);
 }

@@ -284,6 +284,29 @@ it('drains only the node that would drop out of the cluster, although another lo
   expect(actionsOf(planFor(design, 'switch SW1'), 'shutdown node')).toBe('shutdown node N2');
 });
 
+it.each([
+  ['N1', 'N2'],
+  ['N2', 'N1'],
+])('keeps %s, on which a role has to stay, if a switch splits the cluster', (owner, other) => {
+  const design = `cluster C { version = "2022"  quorum { witness = "cloudaccount" } }
+    switch SW1\nswitch SW2\nnetwork Heartbeat { role = cluster }\nnetwork LAN1\nnetwork LAN2
+    defaults { node { adapter H { switch = SW1  networks = [Heartbeat] } } }
+    node N1 { adapter L { switch = SW2  networks = [LAN1] } }\nnode N2 { adapter L { switch = SW2  networks = [LAN2] } }
+    group R { owner = ${owner}  generic_service S { possible_owners = [${owner}] } }`;
+  const plan = planFor(design, 'switch SW1');
+  expect([actionsOf(plan, 'shutdown node'), plan.interrupted]).toEqual([`shutdown node ${other}`, []]);
+});
+
+it('does not try to start a virtual machine on a shared volume of a cluster that cannot form', () => {
+  const user = 'virtual_machine User { host = H2  memory = 1GB  configuration_path = "C:\\ClusterStorage\\V1\\User" }';
+  const design = rooms({
+    version: '2008R2',
+    cluster: 'domain_controllers = [DC]',
+    roles: [machine('DC', 'H1', 4), user],
+  });
+  expect(actionsOf(planFor(design, 'cluster'), 'start virtual_machine')).toBe('');
+});
+
 it('shuts one node of a virtual SAN down before the switch between both, so that it does not split', () => {
   const design = `cluster C { version = "2022"  quorum { witness = "cloudaccount" } }
     switch SW\nnetwork LAN\ndefaults { node { memory = 64GB  adapter A { switch = SW  networks = [LAN] } } }
