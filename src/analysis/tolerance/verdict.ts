@@ -81,11 +81,19 @@ export function requiredAmong<Found extends Pick<Outcome, 'faults'>>(
   return askedKinds ? found : found.filter(({ faults }) => isRequired(cluster, faults));
 }
 
+/** Returns the kinds of some faults. A storage that is only tried because it is one array says nothing about other storages. */
+export function kindsAsAsked({ askedKinds }: TestedFailures, faults: readonly Fault[]): readonly FaultKind[] {
+  const isTriedAsArray = askedKinds !== undefined && !askedKinds.includes('storage');
+  return distinct(faults.map(({ kind }) => (kind === 'storage' && isTriedAsArray ? 'array' : kind)));
+}
+
 /** Returns the kinds of which every single failure is survived. */
-export function survivedKinds({ faults, failures, fatal, untested }: TestedFailures): readonly FaultKind[] {
+export function survivedKinds(tested: TestedFailures): readonly FaultKind[] {
+  const { faults, failures, fatal, untested } = tested;
   if (failures === 0) return [];
   const open = [...fatal, ...untested].flatMap((found) => (found.faults.length === 1 ? found.faults : []));
-  return distinct(faults.map(({ kind }) => kind)).filter((kind) => !open.some((fault) => fault.kind === kind));
+  const openKinds = kindsAsAsked(tested, open);
+  return kindsAsAsked(tested, faults).filter((kind) => !openKinds.includes(kind));
 }
 
 function resultOfFailures(cluster: Cluster, tested: TestedFailures): Result {

@@ -16,6 +16,7 @@ import {
 import { undeclaredKinds } from '../../analysis/tolerance/required';
 import { partsAmong } from '../../analysis/tolerance/single-faults';
 import {
+  kindsAsAsked,
   survivedKinds,
   requiredAmong,
   canTestFailures,
@@ -86,7 +87,7 @@ export function formatAlternatives(faults: readonly Fault[], all: readonly Fault
 function describeSurvived(cluster: Cluster, tested: TestedFailures): string | undefined {
   const { faults, failures, fatal, untested } = tested;
   const open = [...fatal, ...untested].map((one) => one.faults);
-  const kinds = distinct(faults.map(({ kind }) => kind));
+  const kinds = kindsAsAsked(tested, faults);
   const atOnce = open.reduce((min, { length }) => Math.min(min, length - 1), Math.min(failures, faults.length));
   if (atOnce > 1) return formatAny(kinds, atOnce);
   const sound = survivedKinds(tested);
