@@ -170,7 +170,9 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     const keepsServices = tolerates(cluster.tolerates) && required.flat().every((fault) => oracle.survives([fault]));
     const survives = keepsServices && !requiredSets.some((faults) => oracle.losesApplication(faults));
     const isSufficient = survives && required.every((faults) => faults.length > 0);
-    if (isSufficient) expect(later.filter((one) => problems.includes(one))).toEqual([]);
+    // An arbiter beside an array is reported whether or not the design has to survive the loss of that place.
+    const ofRequirements = later.filter(({ code }) => code !== 'storage/arbiter-beside-array');
+    if (isSufficient) expect(ofRequirements.filter((one) => problems.includes(one))).toEqual([]);
     else expect(problems).not.toEqual([]);
 
     const report = clusterReport({ design: designOf(text), failures: runToEnd(reportedFailures(simulator)) });

@@ -51,10 +51,10 @@ const anyPair = fc.tuple(anyDesign, fc.nat()).map(([text, choice]) => {
   return changed[choice % changed.length] ?? { text, change: renaming, copy: text };
 });
 
-/** What `verify` says about each kind. Undefined: the design has no such element, or not every one is tested. */
+/** What `verify` says about each kind. Undefined: the design has no such element, not every one is tested, or another kind covers it. */
 function verified(
   cluster: Cluster,
-  { nodes, added }: ComparedFailures,
+  { nodes, kinds, added }: ComparedFailures,
 ): { readonly down: number; readonly survives: readonly (boolean | undefined)[] } {
   const simulator = new FailureSimulator(cluster);
   const { disk } = quorumSetup(cluster);
@@ -71,7 +71,10 @@ function verified(
   };
   return {
     down: simulator.atRest.down.length,
-    survives: [...faultKinds.map((kind) => survives(kind)), ...(nodes > 1 ? [survives('node', nodes)] : [])],
+    survives: [
+      ...faultKinds.map((kind) => (kinds.includes(kind) ? survives(kind) : undefined)),
+      ...(nodes > 1 ? [survives('node', nodes)] : []),
+    ],
   };
 }
 
