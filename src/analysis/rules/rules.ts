@@ -19,7 +19,7 @@ import { singlePointsOfFailure } from './design/single-point-of-failure';
 import { sitesMissing } from './design/site-missing';
 import { targetsNotMet } from './design/target-not-met';
 import { shareNeeds } from '../../checks/share-needs';
-import { checkTolerance, toleratesPlace } from './tolerance';
+import { checkTolerance, severityOfNodeLoss, toleratesPlace } from './tolerance';
 
 /**
  * Runs the rules that need simulations, and applies comments and `rules` to their findings. `found`: the findings of the other rules, if the
@@ -41,7 +41,7 @@ export function* findingsWithoutPurchases(
     ...unsatisfiableAfter(cluster, tolerance),
     ...(yield* ruleMissesPlacement(design, tolerance)),
     ...(yield* unexplainedFailures(design, tolerance, shown)),
-    ...applicationsLeftDown(tolerance.applicationLosses, toleratesPlace(cluster)),
+    ...applicationsLeftDown(tolerance.applicationLosses, toleratesPlace(cluster), severityOfNodeLoss(cluster)),
     ...(yield* missedRequirements(design, simulator)),
     ...notVerified(cluster, tolerance),
     ...(yield* singlePointsOfFailure(design, simulator, tolerance)),

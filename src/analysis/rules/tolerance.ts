@@ -46,7 +46,7 @@ export interface ToleranceFailures {
   readonly misses: Outcome[];
   /** Failures with another cause than missing memory. */
   readonly others: Outcome[];
-  /** Applications that stay down after failures that are survived. They are only searched for if the design states its tolerance. */
+  /** Applications that stay down after failures that are survived. */
   readonly applicationLosses: readonly ApplicationLoss[];
   /** False if some combinations were skipped. */
   readonly isComplete: boolean;
@@ -113,8 +113,7 @@ export function* checkTolerance(simulator: FailureSimulator): Generator<Progress
   const { cluster, services, atRest } = simulator;
   // capacity/node-overcommitted comes first: its fix changes the placement.
   const isOvercommitted = hasOvercommittedNode(simulator);
-  const hasRequiredApplications = statesTolerance(cluster) && cluster.applications.all.length > 0;
-  const applications = hasRequiredApplications ? new ApplicationLosses(cluster) : undefined;
+  const applications = cluster.applications.all.length > 0 ? new ApplicationLosses(cluster) : undefined;
   const { counterexamples, isComplete } =
     isFatal(atRest) || services.length === 0 || cluster.tolerates < 1 || isOvercommitted
       ? { counterexamples: [atRest].filter(isFatal), isComplete: true }
@@ -140,9 +139,14 @@ export function isTolerant({ shortfalls, conflicts, misses, others }: ToleranceF
   return shortfalls.length + conflicts.length + misses.length + others.length === 0;
 }
 
-/** An outage without a failure is an error. So is one after node failures, if the design states that it tolerates them. */
+/** An outage after node failures is an error if the design states that it tolerates them. */
+export function severityOfNodeLoss(cluster: Cluster): Severity {
+  return statesTolerance(cluster) ? 'error' : 'warning';
+}
+
+/** An outage without a failure is always an error. */
 export function severityOfOutage(cluster: Cluster, { faults }: Pick<Outcome, 'faults'>): Severity {
-  return faults.length === 0 || statesTolerance(cluster) ? 'error' : 'warning';
+  return faults.length === 0 ? 'error' : severityOfNodeLoss(cluster);
 }
 
 /** Returns the place of `tolerates`, or the header of the cluster if it is not set. */

@@ -43,7 +43,7 @@ const table = `
   $witness | $pair | affinity/unsatisfiable | warning
   tolerates = 1 $witness | $local | design/not-tolerant | error
   tolerates = 1 $witness | $pinned | design/not-tolerant | error
-  $witness | $local | design/not-tolerant | none
+  $witness | $local | design/not-tolerant | warning
   must_survive = [server] $witness | $files | design/not-tolerant | error
   must_survive = [storage] $witness | | design/not-tolerant | error
   must_survive = [storage, rack] $witness | | design/not-tolerant | error

@@ -38,7 +38,8 @@ export function* missedRequirements(
   const isFirstEnough = cluster.applications.all.length === 0;
   const verification = yield* verifyTolerance(simulator, { failures: 1, kinds, ordered: false }, isFirstEnough);
   const [missed] = verification.counterexamples;
-  if (!missed) return [...applicationsLeftDown(verification.applicationLosses, place), ...notTested(cluster, place)];
+  if (!missed)
+    return [...applicationsLeftDown(verification.applicationLosses, place, 'error'), ...notTested(cluster, place)];
   const cause = yield* findCause(design, missed);
   const message = `${describeCondition(missed)}, ${describeDown(missed.down, missed.lost)}.`;
   const fixes = strictRulesOf(cluster, rolesKeptOffline(missed)).flatMap((rule) => strictRuleFixes(cluster, rule));
