@@ -48,3 +48,12 @@ it('finds the outages of every node that could lose its vote, without trying eac
     { numRuns: propertyRuns(200) },
   );
 });
+
+it('tries the node that is isolated, although it stops like the others', () => {
+  const nodes = [0, 1, 2, 3, 4, 5].map((index) => `node N${index} { site = S${index % 2} }`);
+  const [cluster, run] = runOf(
+    `cluster C { version = "2022"  preferred_site = S0 }\nsite S0\nsite S1\n${nodes.join('\n')}`,
+    'at 0s fail node N0; at 0s fail node N2; at 0s isolate node N3',
+  );
+  expect(runsWithOtherVotes(run, cluster).map(({ node }) => node.name)).toContain('N3');
+});
