@@ -179,8 +179,7 @@ law('command, warnings and report give one answer', 3, (text) => {
         targets.rto_ms,
         downtime.status,
         downtime.option.method,
-        downtime.option.downtime.ms,
-        dataLoss.option.dataLoss.ms,
+        [downtime.option.downtime, dataLoss.option.dataLoss].map(({ ms, missing }) => [ms, missing !== undefined]),
       ]),
     ),
   );
