@@ -303,7 +303,12 @@ describe.each([
         );
         const stillMet = today.met.filter((target) => !lost.includes(target));
         // The same attribute can also be the fact that an unknown target lacks.
-        const met = after.met.filter((target) => !today.unknownWithout(question.attribute).includes(target));
+        const newlyKnown = today.unknownWithout(question.attribute);
+        // A mirror also keeps the data that one array would lose.
+        const addsMirror = confirmingAnswer(question)?.action === 'setMirrored';
+        const mayBeGained = (target: string): boolean =>
+          newlyKnown.includes(target) || (addsMirror && !today.met.includes(target));
+        const met = after.met.filter((target) => !mayBeGained(target));
         expect([after.survives, met], question.question).toEqual([today.survives, stillMet]);
       }
     };
