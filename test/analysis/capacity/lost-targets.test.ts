@@ -99,3 +99,17 @@ group Web { owner = A  tier = Top  virtual_machine Web { memory = 8GB  reconnect
   const { lostTargets } = runToEnd(hostsNeeded(cluster, sizingRequest(cluster)));
   expect(distinct(lostTargets.map(({ holder }) => holder.name))).toEqual(['Web']);
 });
+
+it('does not lose a target to the loss of both arrays of a mirror, which Targets does not try', () => {
+  const cluster = clusterOf(String.raw`cluster C { version = "2022"  quorum { witness = "account" } }
+node A { memory = 64GB }  node B { memory = 32GB }  node D { memory = 32GB }
+server Arbiter  server Standby { memory = 16GB }  replication Away { destination = Standby }
+storage Twin { mirrored = [A, B]  arbiter = Arbiter }
+disk V { storage = Twin  shared_volume = true  volume "C:\ClusterStorage\V" }
+disk W { storage = Twin  shared_volume = true  volume "C:\ClusterStorage\W" }
+group One { virtual_machine One { memory = 2GB  vhd "C:\ClusterStorage\V\One\os.vhdx" } }
+group Two { virtual_machine Two { memory = 2GB  vhd "C:\ClusterStorage\W\Two\os.vhdx" } }
+guest_cluster G { members = [One, Two]  group DB { tier = Top  generic_service Database } }
+tier Top { rto = 2h  disaster_rto = 2h  disaster_rpo = 15m }`);
+  expect(runToEnd(hostsNeeded(cluster, sizingRequest(cluster))).lostTargets).toEqual([]);
+});
