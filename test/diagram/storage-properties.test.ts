@@ -103,19 +103,16 @@ describe('the Storage view of random designs', () => {
           const owner = source.sharedDisks?.get('disk', disk.name, 'owner') ?? owners.ownerOfDisk(disk);
           expect(frame && nodeAbove(diagram, frame)).toBe(owner);
         }
-        const hasSquares = JSON.stringify(diagram.drawing).includes('a number counts');
-        const places = cluster.virtualMachines.all.map((machine, at) => ({
-          machine,
-          volume: moment.volumes[at] ?? '',
-          host: owners.hostOf(machine),
-        }));
-        for (const { machine, volume, host } of places) {
+        for (const [at, machine] of cluster.virtualMachines.all.entries()) {
+          const volume = moment.volumes[at] ?? '';
           const name = shapeOf(diagram, `${volume}>${machineId(machine)}`);
           expect(contains(shapeOf(diagram, volume), name)).toBe(true);
-          const neighbors = places.filter((other) => other.volume === volume && other.host === host);
-          const isCounted = hasSquares && neighbors.length > 4;
-          if (host === undefined || isCounted) continue;
-          expect(nodeAbove(diagram, hasSquares ? shapeOf(diagram, `${name.id}>mark`) : name)).toBe(host);
+          const host = owners.hostOf(machine);
+          if (host === undefined) continue;
+          // A cell has a square for the machine, a number that counts it, or its name.
+          const square = diagram.shapes.find(({ id }) => id === `${name.id}>mark`);
+          const number = diagram.shapes.find(({ id }) => id.startsWith(`merged:${volume}>${ids.node(host)}/`));
+          expect(nodeAbove(diagram, square ?? number ?? name)).toBe(host);
         }
       }),
       { numRuns: 80 },

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runResult } from '../../../src/analysis/result/result';
 import { inputOfActions } from '../../../src/cli/commands/common';
 import { viewInputOf } from '../../../src/diagram/views/input';
 import { rolesOf } from '../../../src/diagram/views/roles';
@@ -330,10 +331,11 @@ describe('in any run', () => {
         for (const { id, time_ms } of run.events) {
           const isSettled = run.events[id]?.time_ms !== time_ms;
           for (const { name, bars } of rows) {
-            const { state: shown, text } = bars.findLast(({ step }) => step <= id) ?? {};
+            const shown = bars.findLast(({ step }) => step <= id)?.state;
             const status = statusesAt(lab, run, id).of({ kind: 'group', name });
             // An outage that an administrator ends is one bar.
-            if (text === 'waits for an administrator') expect(status?.reason).not.toBe('online');
+            if (shown === 'down' && runResult(lab, run).recoverySteps.length > 0)
+              expect(status?.reason).not.toBe('online');
             else expect(shown).toBe(status?.reason);
             const isOut = run.outages.some(
               ({ subject, from_ms, to_ms }) =>

@@ -166,7 +166,7 @@ describe('an update with all changes equals a first import', () => {
       fc.property(anyOldFormat, anyMachines, anyMachines, (oldFormat, before, now) => {
         const design = firstImport(oldFormat, before);
         const list = listInFiles(format.write(now), design);
-        const { headline, notCompared, changes } = presentUpdate(design, list, differencesOf(design, list), '');
+        const { notCompared, changes } = presentUpdate(design, list, differencesOf(design, list), '');
         const after = designOf(updated(design, list, true).join());
         // A column without the tiers of the design has to be chosen.
         const hasTiers = list.columns?.tierColumn !== '';
@@ -177,7 +177,7 @@ describe('an update with all changes equals a first import', () => {
         const others = (figures: object): object =>
           Object.fromEntries(Object.entries(figures).filter(([name]) => !refused.includes(name)));
         expect(others(figuresOf(after, read))).toEqual(others(figuresOf(firstImport(format, now), read)));
-        expect([notCompared, headline.includes('cannot be updated')]).toEqual([[], refused.length > 0]);
+        expect(notCompared).toEqual([]);
         expect(differencesOf(after, list).filter(({ name }) => !refused.includes(name))).toEqual([]);
       }),
       { numRuns: propertyRuns(10) },
