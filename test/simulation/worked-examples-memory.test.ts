@@ -376,6 +376,16 @@ it('names the node on which a group stays and preempts another', () => {
   expectInOrder(run, ['placed, group K, on HV-01: stays on HV-01 and preempts L']);
 });
 
+it('a group on its way to a node that is being stopped is placed again at once', () => {
+  // Slow keeps HV-03 a member until long after S would have arrived.
+  const cluster = clusterOf(`${designOf({ version: '2022', nodes: 3 })}
+    group S { owner = HV-01  generic_service S { offline_time = 30s } }
+    group Slow { owner = HV-03  generic_service Slow { offline_time = 2m } }`);
+  const run = runOf(cluster, ['0s move group S to HV-03', '10s stop node HV-03']);
+  expectInOrder(run, ['10s, placed, group S']);
+  expectEvents(eventsLike(run, 'resource S, to online'), ['on HV-01']);
+});
+
 it('a group without an owner starts on its only possible owner, even if that is paused', () => {
   const cluster = clusterOf(`cluster C { version = "2008R2" }  node A  node B { state = paused }
     group G { generic_service S { possible_owners = [B] } }`);

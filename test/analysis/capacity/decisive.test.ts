@@ -75,6 +75,12 @@ describe('what an answer keeps', () => {
     expect([needed.kinds.join(' '), formatNeed(needed).replace(/^.*ou need /, '')]).toEqual([kinds, headline]);
   }); // prettier-ignore
 
+  it('gives a node that names no site the networks of the site where it is put', () => {
+    const cluster = clusterOf(`${unlocated('site')}\nnetwork InA { site = A }\nnetwork InB { site = B }`);
+    const { built } = runToEnd(explainSizing(cluster)).needed;
+    expect(built.nodes.get('n4')).toMatchObject({ values: { site: { name: 'B' } }, remoteNetworks: ['ina'] });
+  });
+
   it('adds nodes to both sites alike, also if one has more racks', () => {
     const racks = 'site A\nsite B\nrack A1 { site = A }\nrack A2 { site = A }\nrack B1 { site = B }';
     const cluster = clusterOf(design(['rack = A1', 'rack = A2', 'rack = B1', 'rack = B1'], [28, 28, 28, 28], racks));

@@ -89,6 +89,15 @@ describe('what is unknown', () => {
     expect(namesOf(assumptionsOf(cluster, ['storage']).onLocalDrives)).toEqual(local);
   });
 
+  it.each([
+    ['', 'virtual_tpm = local', ['VM']],
+    ['owner = A', 'virtual_tpm = local', []],
+    ['', '', []],
+  ])('the node of a virtual machine that cannot leave it: "%s", "%s"', (owner, tpm, expected) => {
+    const cluster = clusterOf(`${base}\ngroup VM { ${owner}  virtual_machine VM { memory = 4GB  ${tpm} } }`);
+    expect(namesOf(assumptionsOf(cluster, ['node']).withoutOwner)).toEqual(expected);
+  });
+
   it('the computer of a share', () => {
     const cluster = clusterOf(base + machine('VM', '', 'vhd "\\\\NAS1\\VMs\\a.vhdx"'));
     expect(assumptionsOf(cluster, ['storage']).undeclaredComputers).toEqual(['NAS1']);

@@ -396,6 +396,12 @@ describe('the account of a run', () => {
     expect(account.find(([, text]) => text.includes('Shop is available again'))?.[0]).toMatch(expected);
   });
 
+  it('names the role that fails in repeated attempts', () => {
+    const cluster = clusterOf(`${headOf({ version: '2022', nodes: 1 })}\ngroup App { generic_service Job }`);
+    const run = runOf(cluster, ['0s fail resource Job permanently', '5h repair resource Job']);
+    expect(runAccount(cluster, run).flat().join(' ')).toContain('App fails each time on HV-01.');
+  });
+
   it('does not blame the drained node for a role that cannot leave it', () => {
     const machines = ['1', '2'].map((n) => machineGroup({ name: `V${n}`, group: `owner = HV-0${n}`, memory: '24GB' }));
     const cluster = clusterOf([headOf({ version: '2022', nodes: 2 }), ...machines].join('\n'));
