@@ -1,5 +1,6 @@
 /** What the commands answer for two mirrored arrays, and for a virtual SAN. */
 import { describe, expect, it } from 'vitest';
+import { survivesAny } from './expected-answer';
 import { put, run, temporaryFolder } from './run';
 
 const machines = String.raw`tier Gold { rto = 15m  rpo = 0s  disaster_rto = 3d  disaster_rpo = 30m }
@@ -93,16 +94,17 @@ async function answer(command: string): Promise<string> {
 const tooEarly = '@ 0s fail array SAN in A @ 10m repair array SAN in A @ 20m fail array SAN in B';
 
 describe('the answers for a mirror', () => {
+  it.each(['rooms', 'withSpare', 'unnamed'])('%s tolerates the loss of an array', async (name) => {
+    expect(JSON.parse(await answer(`verify ${name} --kinds array --format json`))).toMatchObject(survivesAny('array'));
+  });
+
   // prettier-ignore
   it.each([
     ['verify single --kinds array', 'does not survive the loss of SAN'],
     ['verify required', 'does not survive the loss of SAN'],
-    ['verify rooms --kinds array', 'survives any one array'],
     ['verify rooms --kinds array', 'Every node counts as connected to both arrays of SAN.'],
-    ['verify withSpare --kinds array', 'survives any one array'],
     ['verify rooms --kinds storage', 'does not survive the loss of SAN'],
     ['verify diskWitness --kinds link', 'the witness disk counts as following the one that wins'],
-    ['verify unnamed --kinds array', 'survives any one array'],
     ['verify unnamed --kinds array --failures 2', 'array SAN in A and array SAN in B together'],
     ['verify unnamedNoArbiter --kinds array', 'The loss of array SAN in A is not tested'],
     ['verify unstatedSync --kinds switch', 'count as up to date while ISCSI works'],

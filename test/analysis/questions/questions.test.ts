@@ -9,6 +9,7 @@ import { simulateSingleFaults } from '../../../src/presentation/overview';
 import { describeQuestion } from '../../../src/presentation/questions/verdict';
 import { answerEdits } from '../../../src/server/features/questions';
 import { runToEnd } from '../../../src/util/slices';
+import { expectAnswer, survivesAny } from '../../cli/expected-answer';
 import { run } from '../../cli/run';
 import { clusterOf, designOf, editedDesign } from '../../support/design';
 import { failuresPageOf } from '../../support/grid';
@@ -483,15 +484,16 @@ describe('an application that stays down while every role runs', () => {
 
   // prettier-ignore
   it.each([
-    ['S1', '--kinds node', 0, /^[√!×] C survives any one node\.\n/],
+    ['S1', '--kinds node', 0, survivesAny('node', { mark: 'green' })],
     ['S1', '--kinds node,server', 1, /^[√!×] C does not survive the loss of S1: Shop can stay down\.\n/],
-    ['(S1 or S2)', '--kinds server', 0, /^[√!×] C survives any one server\.\n/],
+    ['(S1 or S2)', '--kinds server', 0, survivesAny('server', { mark: 'green' })],
     ['(S1 or S2)', '--kinds server --failures 2', 1, /^[√!×] C does not survive the loss of S1 and S2 together: Shop can stay down\.\n/],
     ['(S1 or S2)', '--kinds server --failures 2 --ordered', 1, /^[√!×] C does not survive the loss of S1, then S2: Shop can stay down\.\n/],
   ])('needs %s: verify %s exits with %i', async (needs, options, status, expected) => {
     const text = `${tieredDesign().replace('WEB and DB', `WEB and ${needs}`)}server S1\nserver S2\n`;
-    const outcome = await run(['verify', '-', ...options.split(' ')], text);
-    expect(outcome.stdout).toMatch(expected);
+    const args = ['verify', '-', ...options.split(' ')];
+    const outcome = await run(args, text);
+    await expectAnswer(expected, outcome.stdout, args, text);
     expect(outcome.status).toBe(status);
   });
 });

@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { machine, type Json } from '../../interchange/import/collected';
+import { expectAnswer, healthy } from '../expected-answer';
 import { put, run, temporaryFolder } from '../run';
 import { changedFile, clusters } from './real-cluster';
 
@@ -153,8 +154,8 @@ const designs = {
 describe('the daily check', () => {
   // The statuses are those without the design, with it, and with --strict too. The headline is that with the design.
   // prettier-ignore
-  it.each<readonly [string, keyof typeof designs, Json, string, string]>([
-    ['a healthy cluster', 'pair', {}, '000', 'survives any one node'],
+  it.each<readonly [string, keyof typeof designs, Json, string, string | object]>([
+    ['a healthy cluster', 'pair', {}, '000', healthy],
     ['a healthy database', 'pair', database({ IP2: 'Offline' }, { State: 'Online' }), '000', 'synchronization'],
     ['a shared virtual disk', 'pair', sharedDisk, '000', 'survives'],
     ['an offline database', 'pair', database({ Engine: 'Offline', Agent: 'Offline' }), '111', 'online and resource Engine is offline.'],
@@ -213,18 +214,18 @@ describe('the daily check', () => {
     ['a network that no node reaches', 'pair', besideIscsi('Unreachable', 'Unreachable'), '111', 'HV01 and HV02 have lost network Other. It survives'],
     ['a network that one node has lost', 'pair', besideIscsi('Unreachable', 'Failed'), '111', 'cannot be verified'],
     ['the same with known paths', 'pair', { ...besideIscsi('Unreachable', 'Failed'), ...access('Direct') }, '111', 'survives'],
-    ['a LUN that all nodes see', 'pair', lun(['HV01', 'HV02']), '000', 'survives any one node.'],
+    ['a LUN that all nodes see', 'pair', lun(['HV01', 'HV02']), '000', healthy],
     ['a LUN in an older file', 'pair', lun(), '000', 'but whether every node sees Lun is unknown'],
     ['a LUN that only its owner sees', 'pair', lun(['HV01']), '111', 'the loss of HV01: HV02 has no storage path to disk Lun'],
     ['the same beside a working volume', 'pair', { ...lun(['HV01'], 'SAS'), ...access('Direct') }, '111', 'the loss of HV01: HV02 has no storage path to disk Lun'],
-    ['a storage space in a role', 'pair', lun(['HV01'], 'Spaces'), '000', 'survives any one node.'],
+    ['a storage space in a role', 'pair', lun(['HV01'], 'Spaces'), '000', healthy],
     ['no interface for iSCSI', 'pair', { ...lun(), ...iscsiOnOwner }, '111', 'HV02 has lost network SAN'],
     ['no such interface, but a path', 'pair', { ...lun(['HV01', 'HV02']), ...iscsiOnOwner }, '000', 'survives'],
     ['a local base disk', 'pair', basedOn('C:\\base.vhdx'), '111', 'the loss of HV01'],
-    ['a shared base disk', 'pair', basedOn(onVolume('base.vhdx')), '000', 'survives any one node.'],
+    ['a shared base disk', 'pair', basedOn(onVolume('base.vhdx')), '000', healthy],
     ['an unread disk of a running VM', 'pair', failed(`Get-VHD ${onVolume('SQL\\os.vhdx')}`), '001', 'the result of'],
-    ['an unread disk of a leftover VM', 'pair', { ...leftover('Off'), ...failed(`Get-VHD ${onVolume('Old\\os.vhdx')}`) }, '000', 'survives any one node.'],
-    ['an unread TPM of a leftover VM', 'pair', { ...leftover('Off'), ...failed('TPM of Old') }, '000', 'survives any one node.'],
+    ['an unread disk of a leftover VM', 'pair', { ...leftover('Off'), ...failed(`Get-VHD ${onVolume('Old\\os.vhdx')}`) }, '000', healthy],
+    ['an unread TPM of a leftover VM', 'pair', { ...leftover('Off'), ...failed('TPM of Old') }, '000', healthy],
     ['an unread disk on a share', 'pair', { 'VMs.0.HardDrives.1': { Path: '\\\\NAS\\VMs\\a.vhdx' }, ...failed('Get-VHD \\\\NAS\\VMs\\a.vhdx') }, '000', 'the result of'],
     ['a possible owner without Hyper-V', 'pool', { 'Nodes.3.Features': ['Failover-Clustering'] }, '111', 'Node HV04 has an error'],
     ['unread switches', 'pair', failed('Get-VMSwitch'), '001', 'the result of'],
@@ -236,13 +237,13 @@ describe('the daily check', () => {
     ['another VM instead', 'appliance', leftover('Running'), '011', 'is missing'],
     ['a full volume', 'pair', full, '111', 'is damaged: disk Data is almost full'],
     ['a volume full of fixed disks', 'pair', { ...full, 'VMs.0.HardDrives.0.Vhd': { VhdType: 'Fixed' }, 'VMs.1.HardDrives.0.Vhd': { VhdType: 'Fixed' } }, '111', 'almost full'],
-  ])('with %s', async (_, name, changes, statuses, headline) => {
+  ])('with %s', async (_, name, changes, statuses, expected) => {
     const file = put(folder, 'today.json', changedFile(clusters[name === 'pool' ? name : 'pair'].file, changes));
     const command = ['verify', file, '--design', put(folder, 'design.hacluster', designs[name])];
     const designed = await run(command);
     const results = [await run(['verify', file]), designed, await run([...command, '--strict'])];
-    const [first] = (designed.stdout || designed.stderr).split('\n');
-    expect(first).toContain(headline);
+    const [first = ''] = (designed.stdout || designed.stderr).split('\n');
+    await expectAnswer(expected, first, command);
     expect(first).not.toMatch(/ but .* but |ignored/);
     expect(results.map(({ status }) => status).join(''), results.at(-1)?.stderr).toBe(statuses);
   });

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { group, machine, type Json } from '../../interchange/import/collected';
 import { propertyRuns } from '../../support/property-runs';
+import { expectAnswer, survivesAny } from '../expected-answer';
 import { put, run, runInTerminal, temporaryFolder } from '../run';
 import { changedFile, clusters, gigabyte } from './real-cluster';
 
@@ -58,30 +59,31 @@ async function markOf(args: readonly string[]): Promise<string> {
 }
 
 describe('the imported design of a cluster in which nothing has failed', () => {
+  const green = survivesAny('node', { mark: 'green' });
+
   // prettier-ignore
-  it.each<readonly [Name, Json, number, string]>([
+  it.each<readonly [Name, Json, number, string | object]>([
     ['pair', localIso, 1, 'file C:\\setup.iso is unavailable'],
     ['pair', mounted(`${volume}\\tools.iso`, 'C:\\setup.iso'), 1, 'file C:\\setup.iso is unavailable'],
-    ['pool', mounted(`${volume}\\setup.iso`), 0, 'survives any one node.'],
-    ['pool', mounted('\\\\NAS\\ISO\\setup.iso'), 0, 'survives any one node'],
-    ['pool', mounted('C:\\Windows\\System32\\vmguest.iso'), 0, 'survives any one node.'],
+    ['pool', mounted(`${volume}\\setup.iso`), 0, green],
+    ['pool', mounted('\\\\NAS\\ISO\\setup.iso'), 0, survivesAny('node')],
+    ['pool', mounted('C:\\Windows\\System32\\vmguest.iso'), 0, green],
     ['pair', localBase, 1, 'file C:\\VMs\\os.vhdx is unavailable'],
-    ['pool', checkpoints, 0, 'survives any one node.'],
-    ['pool', commonParent, 0, 'survives any one node.'],
+    ['pool', checkpoints, 0, green],
+    ['pool', commonParent, 0, green],
     ['pair', owners('HV01'), 1, 'lacks a restriction of the real cluster.\nOnly HV01 may own Cluster Shared Volume Data'],
     ['pair', { 'SharedVolumes.0.PossibleOwners': ['HV01'] }, 1, 'Cluster Shared Volume Data lacks a node'],
     ['pool', layout('Simple', 1, 0), 1, 'Disk Data tolerates no failed drive or node'],
-    ['pool', layout('Parity', 1, 1), 0, 'survives any one node.'],
+    ['pool', layout('Parity', 1, 1), 0, green],
     ['pair', freeMemory(40, 2), 1, 'no node has enough free memory'],
     ['pool', failed('DVD drives of SQL'), 1, 'the result of "DVD drives of SQL" is unknown'],
-    ['pool', failed('Get-HotFix'), 0, 'survives any one node.'],
+    ['pool', failed('Get-HotFix'), 0, green],
     ['pool', unreached, 1, 'the configuration of HV02 is unknown'],
-  ])('%s with %j exits from verify --strict with %d', async (name, changes, status, said) => {
-    const { design } = await importOf(name, changes);
-    expect(await run(['verify', design, '--strict'])).toMatchObject({
-      status,
-      stdout: expect.stringContaining(said) as string,
-    });
+  ])('%s with %j exits from verify --strict with %d', async (name, changes, status, expected) => {
+    const command = ['verify', (await importOf(name, changes)).design, '--strict'];
+    const outcome = await run(command);
+    await expectAnswer(expected, outcome.stdout, command);
+    expect(outcome.status).toBe(status);
   });
 
   const anyChanges = fc.tuple(

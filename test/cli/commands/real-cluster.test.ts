@@ -8,6 +8,7 @@ import type { FaultKind } from '../../../src/model/kinds';
 import { runToEnd } from '../../../src/util/slices';
 import { importedFrom } from '../../interchange/compare/support';
 import type { Json } from '../../interchange/import/collected';
+import { expectAnswer, healthy, survivesAny } from '../expected-answer';
 import { put, run, runInTerminal, temporaryFolder } from '../run';
 import { changedFile, clusters, gigabyte } from './real-cluster';
 
@@ -75,8 +76,8 @@ const stopped = (index: number): Json => ({ [`Groups.${index}.State`]: 'Offline'
 describe('a cluster some time after it was built', () => {
   // The statuses are those of verify, verify with the design, and compare.
   // prettier-ignore
-  it.each<readonly [Name, Json, string, string]>([
-    ['pair', {}, '000', 'survives any one node'],
+  it.each<readonly [Name, Json, string, string | object]>([
+    ['pair', {}, '000', survivesAny('node')],
     ['pair', failedWitness, '110', 'HVCL would not survive the loss of HV01 or HV02: its witness has failed.'],
     ['pair', { 'Quorum.QuorumResource': null, 'Nodes.1.DynamicWeight': 0 }, '111', 'the loss of HV01: '],
     ['pair', { 'Quorum.QuorumResource': null, 'Nodes.0.DynamicWeight': 0 }, '111', 'the loss of HV02: '],
@@ -126,7 +127,7 @@ describe('a cluster some time after it was built', () => {
     ['pair', { 'Nodes.1.Switches': [] }, '111', 'Web uses a virtual switch that its node does not have'],
     ['pool', { 'Nodes.1.Switches.0.Name': 'Other' }, '111', 'Web uses a virtual switch that its node does not have'],
     ['pair', switchOn(0, 1), '000', 'but the network of virtual switch VMs is unknown'],
-    ['pair', diskWitness('HV01', 'HV02'), '001', 'survives any one node.'],
+    ['pair', diskWitness('HV01', 'HV02'), '001', healthy],
     ['pair', diskWitness('HV01'), '111', 'the loss of HV01: HV02 has no storage path to disk Witness'],
     ['pair', { 'Nodes.1.Switches': null }, '000', 'survives'],
     ['pair', { 'Nodes.1.Switches': [{ Name: null }] }, '000', 'survives'],
@@ -141,7 +142,7 @@ describe('a cluster some time after it was built', () => {
     ['pool', { Disks: undefined }, '110', 'cannot be verified: the health of the pool'],
     ['pool', { ...degraded, 'Nodes.3.State': 'Paused', 'PoolDrives.0.HealthStatus': 2 }, '110', 'would not survive'],
     ['pool', { ...degraded, 'Nodes.3.State': 'Paused', 'PoolDrives.3.HealthStatus': 1 }, '110', 'survives'],
-    ['pool', {}, '000', 'survives any one node.'],
+    ['pool', {}, '000', healthy],
     ['pool', { 'Disks.0.HealthStatus': undefined }, '000', 'but the health of the pool is unknown'],
     ['pool', degraded, '110', 'is damaged: disk Data is degraded'],
     ['pool', { ...degraded, 'PoolDrives.0.HealthStatus': 1, 'PoolDrives.1.HealthStatus': 2 }, '110', '2 drives'],
@@ -152,11 +153,11 @@ describe('a cluster some time after it was built', () => {
     ['pool', { [copies]: 1 }, '111', 'would not survive'],
     ['racks', {}, '000', 'survives'],
     ['racks', { 'Cluster.FaultDomainAwarenessDefault': 'StorageScaleUnit', [copies]: 2 }, '011', 'survives'],
-  ])('%s with %j exits with %s', async (name, changes, statuses, headline) => {
+  ])('%s with %j exits with %s', async (name, changes, statuses, expected) => {
     const { design, file } = filesOf(name, changes);
     const alone = await run(['verify', file]);
     const others = [await run(['verify', file, '--design', design]), await run(['compare', design, file])];
-    expect(alone.stdout.split('\n')[0]).toContain(headline);
+    await expectAnswer(expected, alone.stdout.split('\n')[0] ?? '', ['verify', file]);
     expect([alone, ...others].map(({ status }) => status).join('')).toBe(statuses);
   });
 

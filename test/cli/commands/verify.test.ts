@@ -129,7 +129,7 @@ describe('hacluster verify', () => {
       node B { memory = 128GB }
       group RDS { virtual_machine RDS { memory = 8GB  maximum_memory = 200GB } }`;
     expect((await run(['verify', '-', '--verbose'], text)).stdout).toMatch(
-      /^√ C survives any one node\.\n[^]*counts with its startup memory; up to 192 GB more can be in use/,
+      /^√ [^]*counts with its startup memory; up to 192 GB more can be in use/,
     );
   });
 
