@@ -1,4 +1,4 @@
-// Lint rules against two habits that save lines and cost the reader time.
+// A lint rule against a habit that saves lines and costs the reader time.
 
 const separateDeclarations = {
   meta: {
@@ -18,24 +18,7 @@ const separateDeclarations = {
   }),
 };
 
-const descriptiveNames = {
-  meta: {
-    type: 'suggestion',
-    docs: { description: 'No variable or parameter is called `one`' },
-    messages: { vague: 'Name this variable after what it holds.' },
-    schema: [],
-  },
-  create: (context) => ({
-    Program() {
-      for (const scope of context.sourceCode.scopeManager.scopes) {
-        const node = scope.set.get('one')?.identifiers[0];
-        if (node) context.report({ node, messageId: 'vague' });
-      }
-    },
-  }),
-};
-
 export default {
   meta: { name: 'clarity' },
-  rules: { 'separate-declarations': separateDeclarations, 'descriptive-names': descriptiveNames },
+  rules: { 'separate-declarations': separateDeclarations },
 };

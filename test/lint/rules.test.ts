@@ -73,11 +73,6 @@ const cases: Readonly<Record<string, readonly Case[]>> = {
     ['src', '[a, b] = [b, a];', 0],
     ['src', 'for (const [a, b] of [[1, 2]]) {}', 0],
   ],
-  'clarity(descriptive-names)': [
-    ['src', 'roles.map((one) => one.name);', 1],
-    ['src', 'const { one } = words;', 1],
-    ['src', 'const words = { one: 1 };', 0],
-  ],
   'typescript(no-floating-promises)': [
     ['webview', 'Promise.resolve();', 1],
     ['webview', 'void Promise.resolve();', 0],
