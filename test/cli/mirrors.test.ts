@@ -1,4 +1,6 @@
 /** What the commands answer for two mirrored arrays, and for a virtual SAN. */
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { survivesAny } from './expected-answer';
 import { put, run, temporaryFolder } from './run';

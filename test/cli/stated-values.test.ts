@@ -1,4 +1,6 @@
 /** A stated value takes effect, and an answer shows what it assumes in place of a value that is left out. */
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { run } from './run';
 

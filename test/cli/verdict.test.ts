@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { readXml } from '../support/xml';
 import { judgedDesigns, verdictIn, type DesignName } from './judged-designs';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
 import { drawDiagram } from '../../src/diagram/draw';
@@ -63,7 +65,7 @@ describe('the whole design as one graph', () => {
     expect(toSvgText(diagram.drawing)).toContain('replica, switched by hand');
   });
 
-  it('stays in place when such a replica takes over', { tags: 'slow' }, async () => {
+  it('stays in place when such a replica takes over', async () => {
     const steps = stepsOf(replicated, ['0s fail storage NorthSAN', '5m force failover of CSV2 to SouthSAN']);
     const diagrams = await Promise.all(steps.map((step) => draw(step, { view })));
     const places = diagrams.map(({ shapes }) => shapes.map(({ id, x, y }) => `${id} ${x} ${y}`).join());

@@ -1,4 +1,6 @@
 /** Dependencies, and restarts after a crash. No failure of hardware shows that one of them is gone. */
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { designsVerdict } from '../../../src/presentation/compare-designs';
 import { beforeAndAfter, compare, effectsBetween, effectsOf } from '../../support/effects';

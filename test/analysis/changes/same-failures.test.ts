@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { Counterparts } from '../../../src/analysis/changes/counterparts';
 import { addedFaults } from '../../../src/analysis/changes/same-failures';

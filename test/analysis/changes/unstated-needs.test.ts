@@ -1,4 +1,6 @@
 /** A role that states fewer disks, names, addresses or times is not better for that. */
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { designsVerdict } from '../../../src/presentation/compare-designs';
 import { beforeAndAfter, compare, effectsBetween, effectsOf } from '../../support/effects';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { Maintenance } from '../../../src/analysis/maintenance/plan';
 import { planMaintenance } from '../../../src/analysis/maintenance/planner';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { run } from '../../cli/run';
 import { clusterOf } from '../../support/design';

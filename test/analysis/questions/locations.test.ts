@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { sitesMissing } from '../../../src/analysis/rules/design/site-missing';
 import { compareSafety } from '../../../src/analysis/changes/safer';

@@ -1,4 +1,6 @@
 /** A role that changes its subnet is asked about its DNS record, whether or not it has a network name. */
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { checkDesign } from '../../../src/checks/check';
 import type { Design } from '../../../src/model/design';
@@ -94,7 +96,7 @@ it('asks where the subnets are, if the design does not say', () => {
 it.each([
   ['E', true],
   ['W', false],
-])('a run in which node %s fails names the assumption: %s', { tags: 'slow' }, async (node, isNamed) => {
+])('a run in which node %s fails names the assumption: %s', async (node, isNamed) => {
   const { stdout } = await run(['simulate', '-', '--at', `0s fail node ${node}`, '--verbose'], role(fileServer));
   expect(stdout.includes('Clients count as finding R at once')).toBe(isNamed);
 });

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { verdictForSimulation } from '../../../src/analysis/result/verdict';
 import { runScenario } from '../../../src/analysis/scenarios';

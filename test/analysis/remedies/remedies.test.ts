@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { readDesign } from '../../../src/model/design';
 import { inputOfScenario } from '../../../src/run/input';
@@ -100,7 +102,7 @@ scenario S { at 0s fail witness  at 0s fail site North }`);
     }
   });
 
-  it('a new node is added to the lists that name the node it is copied from', { tags: 'slow' }, () => {
+  it('a new node is added to the lists that name the node it is copied from', () => {
     const text = `storage "SAN2" { nodes = [HV-01, HV-02, HV-03] }\n${overfull}`;
     const { found, texts } = remediesOf(text);
     const last = texts[found.findIndex((remedy) => remedy.title.startsWith('Add node'))];
@@ -110,7 +112,7 @@ scenario S { at 0s fail witness  at 0s fail site North }`);
 });
 
 describe('the remedy that adds a node', () => {
-  it('copies the largest node, even if the last one is too small', { tags: 'slow' }, () => {
+  it('copies the largest node, even if the last one is too small', () => {
     const text = overfull.replace(/^scenario/m, 'node SMALL { memory = 8GB }\nscenario');
     expect(remediesOf(text).found.map((remedy) => remedy.title)).toContain('Add node HV-04 with 32 GB');
   });
@@ -149,12 +151,12 @@ describe('remedies in a pool of two nodes', () => {
 group Other { owner = N2  virtual_machine Other { memory = 40GB } }
 scenario S { at 0s fail node N2 }`;
 
-  it('say that a further node changes the resiliency', { tags: 'slow' }, () => {
+  it('say that a further node changes the resiliency', () => {
     const added = remediesOf(tooFull).found.find(({ text }) => text.includes('node N3'));
     expect(added?.remark).toContain('must be created again, as three-way mirrors');
   });
 
-  it('add no node to nested volumes', { tags: 'slow' }, () => {
+  it('add no node to nested volumes', () => {
     const { texts } = remediesOf(tooFull.replace('size = 1TB', 'size = 1TB  resiliency = nested_two_way_mirror'));
     expect(texts.filter((text) => text.includes('node N3'))).toEqual([]);
   });

@@ -1,4 +1,6 @@
 /** No fix makes an expectation pass where the written one would fail. */
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { errorsOf, findingsOf, fixText } from '../support';
 import { accept, design, expectMeant } from './typed-design';

@@ -1,4 +1,6 @@
 /** A fact that changes no answer is a hint. One that can change an answer is an error that no fix hides unasked. */
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { notSimulated, unusedFacts } from '../../../src/model/bind/usual-words';
 import { errorsOf, findingsOf, fixText } from '../support';

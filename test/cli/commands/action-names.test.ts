@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { withQuotedNames } from '../../../src/cli/commands/action-names';
 import { comparableTitle } from '../../../src/cli/commands/apply';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { ImportedDesign } from '../../../src/interchange/import';
 import { fileOf, imported, reportOf } from './collected';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { checkDesign } from '../../../../src/checks/check';
 import { fourMachines, hardware, TableUser } from './table-user';
