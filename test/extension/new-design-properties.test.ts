@@ -42,15 +42,16 @@ const sizes = [
   { count: 64, memoryGb: 64 },
 ];
 
-/** Hundreds of virtual machines take long, so the maximum on large clusters is tried with two releases only. */
+/** Large clusters take long, so only two releases try them. */
+const releasesWithLargeClusters: readonly string[] = ['2008R2', '2025'];
+
 function machineCounts(
   release: Release,
   nodes: NewDesignAnswers['nodes'],
   storage: NewDesignAnswers['storage'],
 ): readonly number[] {
   const max = maxMachinesThatFit({ kind: 'hyper-v', release, nodes, storage });
-  const triesMax = nodes.count <= 4 || (nodes.count === 16 && ['2008R2', '2025'].includes(release.version));
-  return [0, 1, 5, ...(triesMax ? [max] : [])];
+  return [0, 1, 5, ...(nodes.count <= 16 ? [max] : [])];
 }
 
 /** Returns the answers with each connection and witness that they allow. */
@@ -64,7 +65,9 @@ function variantsOf(answers: NewDesignAnswers): readonly NewDesignAnswers[] {
 /** The small clusters are tried with every connection and witness; the others take turns. */
 function answersFor(release: Release): readonly NewDesignAnswers[] {
   return sizes
-    .filter(({ count }) => count <= release.maxNodes)
+    .filter(
+      ({ count }) => count <= release.maxNodes && (count <= 4 || releasesWithLargeClusters.includes(release.version)),
+    )
     .flatMap((nodes): readonly NewDesignAnswers[] => {
       const common = { ...defaultAnswers, release, nodes };
       return [

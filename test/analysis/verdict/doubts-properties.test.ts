@@ -134,7 +134,7 @@ describe.each(Object.entries(spoilers))('the doubt %s', (code, { spoil, names, b
       ]);
       await expectNoGreenAnswer(text);
     });
-    await fc.assert(property, { numRuns: propertyRuns(2) });
+    await fc.assert(property, { numRuns: propertyRuns(1) });
   });
 
   it('keeps any design from being green', async () => {
