@@ -55,11 +55,11 @@ const suites = {
     files: [],
     inLane: false,
   },
-  properties: { args: [...vitest, '--maxWorkers=1'], files: [properties], inLane: true },
   browser: { args: ['test/browser/run.mjs', `--except=${newcomer}`, '--except=smoke'], files: [], inLane: true },
   newcomer: { args: ['test/browser/run.mjs'], files: [newcomer], inLane: true },
   host: { args: ['scripts/test-host.mjs'], files: [], inLane: true },
   smoke: { args: ['test/browser/run.mjs'], files: ['smoke'], inLane: true },
+  properties: { args: vitest, files: [properties], inLane: true },
   tools: { args: vitest, files: tools, inLane: true },
   pages: { args: vitest, files: pages, inLane: true },
   windows: { args: ['scripts/test-windows.mjs', ...reporters], files: [], inLane: false },
@@ -111,6 +111,9 @@ function options() {
 
 const logs = 'out/logs/tests';
 
+/** @type {Map<string, number>} */
+const secondsBySuite = new Map();
+
 /** The line of a passed test or file. Other lines with a check mark can be part of a failure. */
 const passedLine = /^(?:\[host\] )? *[✓✔√] .*\d ?ms\)?$/;
 
@@ -132,7 +135,9 @@ async function attempt(name, args) {
   writeFileSync(inProject(log), '');
   removeTree(report);
   const timer = setInterval(() => console.log(`  … ${name}, ${Math.round(process.uptime())} s`), 30_000).unref();
+  const start_s = process.uptime();
   const code = await runAndRead([...args, `--outputFile=${report}`], onLine);
+  secondsBySuite.set(name, Math.round(process.uptime() - start_s));
   clearInterval(timer);
   const result = staticChecks.has(name) ? resultOfCheck(name, code) : readResult(code, lines.join('\n'), report);
   if (failuresOf(result).length > 0) {
@@ -215,6 +220,7 @@ async function runSuites() {
   const summary = summarize([...results, ...skipped.map((title) => ({ title, ...notRun }))], chosen.isStrict);
   console.log();
   for (const line of summary.lines) console.log(line);
+  console.log(`Seconds: ${[...secondsBySuite].map((entry) => entry.join(' ')).join(', ')}.`);
   if (skipped.length > 0)
     console.log(`Not run, because there is no browser: ${skipped.join(', ')}. ${howToGetChromium}`);
   if (chosen.isQuick) console.log('These are the quick tests. "npm test -- --all" also runs lint and the slow tests.');
