@@ -15,7 +15,7 @@ import { blocksIn } from '../support/blocks';
 import { clusterOf, designOf } from '../support/design';
 import { anyDesign } from './any-design';
 import { anyActions } from './any-scenario';
-import { anyDesignWithTargets } from './laws/any-targets';
+import { anyDesignWithTargets } from './any-targets';
 
 /** What no generator writes, and why it changes no run and no verdict. */
 const exceptions: readonly (readonly [words: RegExp, reason: string])[] = [
@@ -52,7 +52,7 @@ function sample<T>(arbitrary: fc.Arbitrary<T>, numRuns: number): readonly T[] {
 const designs = sample(anyDesign, 1500);
 
 describe('a sample of random designs', () => {
-  const written = new Set([...designs, ...sample(anyDesignWithTargets, 100).map(([text]) => text)].flatMap(wordsIn));
+  const written = new Set([...designs, ...sample(anyDesignWithTargets, 100)].flatMap(wordsIn));
   const words = Object.entries(blocks).flatMap(([keyword, { attributes }]) => [
     keyword,
     ...Object.keys(attributes).map((attribute) => wordOf(keyword, attribute)),

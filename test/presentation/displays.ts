@@ -29,8 +29,6 @@ export interface Reading {
 
 const views = ['overview', 'dependencies', 'storage', 'network'] as const;
 
-export const displays = [...views, 'side bar', 'hint', 'bar', 'Mermaid', 'DOT'];
-
 const serviceKinds = ['virtual_machine', 'workload', 'group', 'guest_cluster', 'nlb_cluster', 'application'] as const;
 
 /** An unmonitored virtual machine runs on a node that the cluster does not reach. */

@@ -76,3 +76,8 @@ it('a failure that misses a target is not also called untested', async () => {
   expect(stdout).toContain('It can be worse: SAN names no network.');
   expect(stdout).not.toContain('is not tested');
 });
+
+it('shows that a storage counts as surviving any site if no question tries the loss of a site', async () => {
+  const text = twoLocations('site', 'storage SAN\nnode Unplaced { memory = 128GB }');
+  expect((await run(['verify', '-', '--kinds', 'site'], text)).stdout).toContain('SAN has no site');
+});

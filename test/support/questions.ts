@@ -15,6 +15,7 @@ import type { Cluster } from '../../src/model/cluster';
 import { questionViews } from '../../src/presentation/questions/view';
 import type { QuestionAnswer } from '../../src/protocol/pages';
 import type { QuestionView } from '../../src/protocol/questions';
+import { lazy } from '../../src/util/memoize';
 import { runToEnd } from '../../src/util/slices';
 
 const usual = {
@@ -94,6 +95,8 @@ export function answersOf(cluster: Cluster) {
   const simulator = new FailureSimulator(cluster);
   const verification = runToEnd(verifyRequired(simulator, { failures: undefined, kinds: undefined, ordered: false }));
   const targets = runToEnd(targetsOfDesign(simulator));
+  const ofSurvival = lazy(() => questionViews(cluster, runToEnd(verificationQuestions(cluster, verification))));
+  const ofTargets = lazy(() => questionViews(cluster, runToEnd(targetQuestions(simulator, targets))));
   return {
     survives: verification.counterexamples.length === 0,
     survivedFailures: verification.survived,
@@ -114,10 +117,10 @@ export function answersOf(cluster: Cluster) {
         .filter(({ status, downtime }) => status !== 'met' && downtime.fault && isAmong(downtime.fault))
         .map(({ holder, scope }) => `${holder.name} ${scope}`),
     get ofSurvival() {
-      return questionViews(cluster, runToEnd(verificationQuestions(cluster, verification)));
+      return ofSurvival();
     },
     get ofTargets() {
-      return questionViews(cluster, runToEnd(targetQuestions(simulator, targets)));
+      return ofTargets();
     },
   };
 }

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { estimateAvailability, type Availability } from '../../../src/analysis/availability/availability';
-import { faultKinds, type FaultKind } from '../../../src/model/kinds';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { faultKinds, type FaultKind } from '../../../src/model/kinds';
+import { availabilityView } from '../../../src/presentation/availability';
 import { runToEnd } from '../../../src/util/slices';
 import { soundDesign } from '../../cli/run';
 import { clusterOf } from '../../support/design';
@@ -188,4 +189,17 @@ group VM1 { owner = A  virtual_machine VM1 { memory = 1GB } }`;
   it('count for the reaction time', () => {
     expect(causes(estimate(design, ['node']))).toContainEqual(['A B', 6.2]);
   });
+});
+
+it('names a single point of failure that only an application has', () => {
+  const text = `cluster C { version = "2022"  quorum { witness = "account" } }
+node A { mtbf = 200d }  node B { mtbf = 200d }  server Licenses
+group G { generic_service S { } }
+application Shop { needs = G and Licenses }`;
+  const cluster = clusterOf(text);
+  const { verdict } = availabilityView(
+    cluster,
+    runToEnd(estimateAvailability(new FailureSimulator(cluster), faultKinds)),
+  );
+  expect(verdict.detail).toContain('Licenses has no failure rate, and Shop stays down without it.');
 });

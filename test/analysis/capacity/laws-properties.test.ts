@@ -1,7 +1,7 @@
 /** The laws for the figures of capacity: saying less is never silent, further VMs do no harm, and one design has one answer. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { answerMore, answerSizing } from '../../../src/analysis/capacity/answers';
+import { answerMore, answerSizing, sizeDesign } from '../../../src/analysis/capacity/answers';
 import { extraMachines } from '../../../src/analysis/capacity/extra-machines';
 import { uncountedIn } from '../../../src/analysis/capacity/uncounted';
 import { possibleFaults, type Fault } from '../../../src/analysis/failures/faults';
@@ -10,7 +10,7 @@ import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { worstWithRecovery } from '../../../src/analysis/recovery/recoverable';
 import { sizeUnits } from '../../../src/language/schema/units';
 import { faultKinds } from '../../../src/model/kinds';
-import { capacitySummary } from '../../../src/presentation/capacity/verdict';
+import { capacitySummary, sizingVerdict } from '../../../src/presentation/capacity/verdict';
 import { CapacityPlanner } from '../../../src/server/features/capacity';
 import { runToEnd } from '../../../src/util/slices';
 import { run } from '../../cli/run';
@@ -99,11 +99,11 @@ describe('the figures of capacity', () => {
         `growth = ${growth}  free_space = ${free}  processors_per_core = ${perCore}  quorum`,
       );
       const design = designOf(text);
-      // A second sentence of the title counts the open questions, which the side bar shows in another place.
-      const { title } = runToEnd(new CapacityPlanner(design).nodes.hosts({})).verdict;
-      const need = title.slice(1).replace(/\. \d+ questions? (?:is|are) open$/, '');
+      // A medium can put the headline into a sentence, which changes its first letter.
+      const need = sizingVerdict(design.cluster, runToEnd(sizeDesign(design, {}))).headline.slice(1);
       const options = ['--growth', `${growth}`, '--free-space', `${free}`, '--per-core', `${perCore}`];
       const said = [
+        runToEnd(new CapacityPlanner(design).nodes.hosts({})).verdict.title,
         runToEnd(capacitySummary(design.cluster)).sentence,
         (await run(['capacity', '-', '--no-alternatives'], text)).stdout,
         (await run(['capacity', '-', '--no-alternatives', ...options], plain)).stdout,

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { applyOption } from '../../../src/analysis/rules/capacity/use-nodes';
 import { hostsNeeded } from '../../../src/analysis/capacity/hosts-needed';
 import { withUpgrade } from '../../../src/analysis/capacity/more-memory';
 import { buysHardware, buysNodeHardware, type PurchaseOption } from '../../../src/analysis/capacity/options';
@@ -9,12 +8,13 @@ import { sizeCluster } from '../../../src/analysis/capacity/sizing';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { findRemedies } from '../../../src/analysis/remedies/search';
 import { verificationTrial } from '../../../src/analysis/remedies/trials/verification';
+import { applyOption } from '../../../src/analysis/rules/capacity/use-nodes';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { verifyRequired } from '../../../src/analysis/tolerance/required';
 import type { Cluster } from '../../../src/model/cluster';
 import type { Design } from '../../../src/model/design';
 import { bytesPerMb, mbPerGb, memorySizesGb } from '../../../src/model/memory';
-import { groupBy, present } from '../../../src/util/arrays';
+import { present } from '../../../src/util/arrays';
 import { runToEnd } from '../../../src/util/slices';
 import { expectCompared } from '../../support/compared';
 import { designOf, editedDesign } from '../../support/design';
@@ -151,23 +151,15 @@ it('the next smaller size is not enough', () => {
   checkLaw(({ cluster }, [option]) => {
     if (option?.kind !== 'more_memory') return 0;
     const { nodes, answer } = option;
-    const sizes = nodes.map(({ name, has, needs }, index) => ({
-      key: name.toLowerCase(),
-      site: cluster.nodes.all[index]?.values.site?.key,
-      hasMb: (has?.memory ?? 0) / bytesPerMb,
-      needsMb: (needs?.memory ?? 0) / bytesPerMb,
-    }));
-    const isOneSize = groupBy(sizes, ({ hasMb }) => hasMb).size === 1;
-    const raised = sizes.filter(({ hasMb, needsMb }) => needsMb > hasMb);
-    for (const alike of groupBy(raised, ({ hasMb, site }) => isOneSize || [hasMb, site].join()).values()) {
-      const smallerMb = mbPerGb * Math.max(...memorySizesGb.filter((gb) => gb * mbPerGb < alike[0].needsMb));
-      const upgrade = Object.fromEntries(
-        sizes.map((size) => [size.key, alike.includes(size) ? smallerMb : size.needsMb]),
-      );
-      const smaller = runToEnd(hostsNeeded(cluster, { ...answer, node: { ...answer.node, own: { upgrade } } }));
-      const ordersMore = optionsOf(withUpgrade(cluster, upgrade)).some(buysNodeHardware);
-      expect(ordersMore || !keepsAll(smaller), option.title).toBe(true);
-    }
+    const smallerSizes = nodes.map(({ name, has, needs }): [string, number] => {
+      const hasMb = (has?.memory ?? 0) / bytesPerMb;
+      const smallerMb = memorySizesGb.map((gb) => gb * mbPerGb).filter((mb) => mb * bytesPerMb < (needs?.memory ?? 0));
+      return [name.toLowerCase(), Math.max(hasMb, ...smallerMb)];
+    });
+    const upgrade = Object.fromEntries(smallerSizes);
+    const smaller = runToEnd(hostsNeeded(cluster, { ...answer, node: { ...answer.node, own: { upgrade } } }));
+    const ordersMore = optionsOf(withUpgrade(cluster, upgrade)).some(buysNodeHardware);
+    expect(ordersMore || !keepsAll(smaller), option.title).toBe(true);
     return 1;
   }, 2);
 });

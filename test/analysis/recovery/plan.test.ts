@@ -1,8 +1,8 @@
 /** The four steps of a recovery plan. */
-import { databasesOnLocalDrives } from '../../../src/analysis/failures/unknown-databases';
 import { describe, expect, it } from 'vitest';
 import { estimateAvailability } from '../../../src/analysis/availability/availability';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { databasesOnLocalDrives } from '../../../src/analysis/failures/unknown-databases';
 import { findDamage } from '../../../src/analysis/recovery/plan/damage';
 import { findRecoveryMethods, type CopyLeft } from '../../../src/analysis/recovery/plan/methods';
 import type { Member } from '../../../src/model/applications';
@@ -14,7 +14,7 @@ import { clusterOf, designOf } from '../../support/design';
 import { gridOf } from '../../support/grid';
 import { faultsNamed, planAfter } from '../../support/plan';
 import { remediesIn } from '../../support/remedies';
-import { roleWithMachine, targetsOutputOf } from '../../support/targets';
+import { roleWithMachine, targetsOutputOf, targetsVerdictOf } from '../../support/targets';
 
 /** `Daily` restores 100 GB in 859 s, and `Quick` in half of that. A virtual machine starts in 80 s. */
 function designWith(text: string, settings = ''): string {
@@ -260,4 +260,14 @@ describe('what reads the plan', () => {
       { downtime: { option: { method: 'replication' } }, figures: { downtime: { ms: 3_860_000 } } },
     ]);
   });
+});
+
+it('after a repair, an application does not wait for the rest of the role of its resource', () => {
+  const downtimeWith = (agentTime: string): number | undefined =>
+    targetsVerdictOf(`cluster C  node A { memory = 8GB  mttr = 8h }
+      group SQL { generic_service Server  generic_service Agent { depends_on = Server  online_time = ${agentTime} } }
+      application Office { needs = Server  tier = Top }  tier Top { rto = 1d }`).results[0]?.downtime.option.downtime
+      .ms;
+  expect(downtimeWith('2s')).toBeLessThan(Infinity);
+  expect(downtimeWith('2m')).toBe(downtimeWith('2s'));
 });

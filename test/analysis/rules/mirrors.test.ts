@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { describeReason, lossFor, settingsBehind } from '../../../src/analysis/failures/losses';
 import { servicesOf } from '../../../src/analysis/failures/services';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { checkDesign } from '../../../src/checks/check';
 import type { Finding } from '../../../src/language/declaration';
@@ -13,7 +14,7 @@ import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf, editedDesign } from '../../support/design';
 import { answersOf } from '../../support/questions';
 import { remediesOfScenario } from '../../support/remedies';
-import { verdictsOn } from '../laws/verdicts';
+import { verdictsOn } from '../../support/single-failures';
 
 const mirror = 'mirrored = [East, West]';
 
@@ -127,7 +128,7 @@ it.each([
 ])('mirrored = %s, no arbiter, unknown files: %s. The loss of the array in East, West is %s', (places, lacksFiles, expected) => {
   const text = rooms(`mirrored = ${places}  arbiter = none`);
   const withoutFiles = `${text.replaceAll(/^group .*/gm, '')}virtual_machine V { host = E  memory = 2GB }`;
-  const { failures } = verdictsOn(lacksFiles ? withoutFiles : text, { kinds: ['array'] });
+  const { failures } = verdictsOn(new FailureSimulator(clusterOf(lacksFiles ? withoutFiles : text)), { kinds: ['array'] });
   const states = ['East', 'West'].map((site) => {
     const verdict = failures.get(`array SAN in ${site}`);
     if (verdict?.isFatal) return 'fatal';

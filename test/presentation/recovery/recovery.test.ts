@@ -11,6 +11,7 @@ import {
   subnetDesign,
   witnessIn,
 } from './designs';
+import { notRestored } from './way-back';
 
 const [london, north, rack] = ['0s fail site London', '0s fail site North', '0s fail rack R1'];
 const forced = `${london}; 5m force quorum on node DR; 10m force failover of Sales to DR`;
@@ -233,4 +234,16 @@ describe('the instructions of a recovery', () => {
   ])('have %s', (_, design, actions, expected) => {
     expect(layOut(recoveryLines(recoveryAfter(design, actions))).trimEnd()).toMatch(expected);
   });
+});
+
+it.each([
+  [witnessIn('London', databaseDesign()), '0s fail site London'],
+  [replicaDesign(), '0s fail site North'],
+  [witnessIn('North', replicaDesign({ replica: '' })), '0s fail site North'],
+  [
+    witnessIn('North', replicaDesign({ replica: '' })).replace('site = North  nodes = [N1]', ''),
+    '0s force failover of Data to SouthSAN; 1h fail site North',
+  ],
+])('%#: restores on the way back what the steps take away, before it is needed', (design, actions) => {
+  expect(notRestored(recoveryAfter(design, actions))).toEqual([]);
 });

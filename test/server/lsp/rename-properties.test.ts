@@ -1,14 +1,15 @@
 /** Renaming in the editor changes no verdict and no finding, whichever elements are renamed. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { checkDesign } from '../../../src/checks/check';
 import { blockSchema } from '../../../src/language/schema/schema';
 import { renameAt } from '../../../src/server/lsp/rename';
 import { anyDesign, anyDesignWithInfrastructure } from '../../analysis/any-design';
-import { verdictsOn } from '../../analysis/laws/verdicts';
 import { blocksIn } from '../../support/blocks';
-import { designOf } from '../../support/design';
+import { clusterOf, designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
+import { verdictsOn } from '../../support/single-failures';
 import { subjectOf, textAfter } from './subject';
 
 const suffix = '_9';
@@ -32,7 +33,9 @@ function withRenamed(text: string, index: number): string {
 }
 
 function answersOn(text: string) {
-  const { downAtRest, failures } = verdictsOn(text, { rename: (name) => name.replaceAll(suffix, '') });
+  const { downAtRest, failures } = verdictsOn(new FailureSimulator(clusterOf(text)), {
+    rename: (name) => name.replaceAll(suffix, ''),
+  });
   // A hint may guess from names.
   const codes = checkDesign(designOf(text)).flatMap(({ code, severity }) => (severity === 'hint' ? [] : code));
   return { downAtRest, failures, codes: codes.sort() };

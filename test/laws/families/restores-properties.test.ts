@@ -1,0 +1,3 @@
+import { checkFamily } from '../check-family';
+
+checkFamily('restores');
