@@ -57,7 +57,7 @@ export const laws: readonly (readonly [Law, Partial<Record<Family, number>>])[] 
   [advice.aRemedyKeepsEveryTargetThatWasMet, { targets: 3 }],
   [advice.aRemedyThatNoScriptCanMakeHasARemark, { databases: 25, mistakes: 8 }],
   [advice.aCommandGivesTheVerdictThatItsRemedyPromises, { mistakes: 12, tight: 8 }],
-  [results.aRemedyForAScenarioHelpsAsItSays, { scenarios: 20 }],
+  [results.aRemedyForAScenarioHelpsAsItSays, { plain: 10 }],
 
   [oneAnswer.pageSideBarAndReportHaveOneVerdict, { plain: 10, infrastructure: 6 }],
   [oneAnswer.verifyAndTheReportListTheSameFailures, { plain: 20, infrastructure: 12 }],

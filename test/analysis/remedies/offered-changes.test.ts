@@ -1,17 +1,18 @@
 import { expect, it } from 'vitest';
+import { isFeasibleChange } from '../../../src/analysis/fixes/feasibility';
 import { pageRemedies } from '../../../src/presentation/remedies/pages';
 import { designOf } from '../../support/design';
 import { remediesIn } from '../../support/remedies';
 
 it('no remedy lets a replica take over by itself from one that may be in an instance', () => {
-  const design = designOf(`cluster SQL { version = "2012R2"  quorum { witness = "//FS/W" } }
+  const text = `cluster SQL { version = "2012R2"  quorum { witness = "//FS/W" } }
     node A  node B
     group Sales { owner = A  availability_group Sales { replica A  replica B { failover_mode = manual } } }
     storage SAN
     disk Data { storage = SAN  volume "E:" }
-    group FCI { owner = A  physical_disk Data  resource Engine { type = "SQL Server"  depends_on = Data  possible_owners = [A] } }`);
-  const remedies = remediesIn(pageRemedies(design, { page: 'tolerance' }));
-  expect(remedies.map(({ title }) => title).join()).not.toContain('automatically');
+    group FCI { owner = A  physical_disk Data  resource Engine { type = "SQL Server"  depends_on = Data  possible_owners = [A] } }`;
+  const automatic = text.replace('manual', 'automatic');
+  expect(isFeasibleChange(designOf(text), designOf(automatic))).toBe(false);
 });
 
 it.each([
