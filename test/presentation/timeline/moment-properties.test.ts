@@ -13,6 +13,7 @@ import { phasesOf, waitingTimeAfter } from '../../../src/presentation/timeline/p
 import type { RunPosition, TimelineRow } from '../../../src/protocol/timeline';
 import type { RunInput } from '../../../src/run/input';
 import { firstStepOfOutage } from '../../../src/run/status/outage-steps';
+import type { Outage } from '../../../src/run/trace';
 import { simulate } from '../../../src/simulation/simulate';
 import { anyDesign } from '../../analysis/any-design';
 import { exampleText } from '../../diagram/examples';
@@ -68,13 +69,17 @@ function stepsOf({ cluster, run, view }: Ran) {
 const barAt = ({ bars }: TimelineRow, step: number) => bars.findLast((bar) => bar.step <= step);
 
 /**
- * Returns the outages that have begun at a step, and what is not tested. A later fault can change both, because the engine
- * dates an outage back to the start of its stall, and a service that stays down in the end is not in doubt before.
+ * Returns the outages and what is not tested at a step. A later fault can change both: the engine dates an outage back to
+ * the start of its stall, a fault in the instant of a return continues it, and what stays down is not in doubt before.
  */
 function knownAt({ cluster, run }: Ran, step: number): string {
+  const hasEnded = ({ subject, ended }: Outage): boolean =>
+    subject.kind !== 'application' && (ended ?? Infinity) <= step;
   const outages = [...run.outages, ...run.unlistedOutages]
     .filter((outage) => firstStepOfOutage(run, outage) <= step)
-    .map(({ subject, from_ms, began, waits }) => `${subject.name} ${from_ms} ${began} ${waits[0]?.why}`);
+    .map((outage) =>
+      [outage.subject.name, outage.from_ms, outage.began, outage.waits[0]?.why, hasEnded(outage)].join(),
+    );
   const untested = [...untestedSince(run, cluster)].flatMap(([key, since]) => (since <= step ? key : []));
   return [...outages.sort(), ...untested].join();
 }
