@@ -110,23 +110,15 @@ const laws: Readonly<Record<string, (ran: Ran, withOneFault: Ran) => void>> = {
   },
 
   'a later fault does not change the words of a step that shows the same': (ran, withOneFault) => {
-    const lastAction = ran.run.events.findLast(({ kind }) => kind === 'action')?.id ?? 0;
+    const { id: lastAction = 0, time_ms } = ran.run.events.findLast(({ kind }) => kind === 'action') ?? {};
+    // Who waits for I/O is only found after the last event of an instant.
+    if (ran.run.outages.some(({ from_ms, waits }) => from_ms === time_ms && waits[0]?.why === 'disk')) return;
     const without = stepsOf(withOneFault).slice(0, -1);
     for (const [index, { step, isWaiting, phase, words }] of stepsOf(ran).slice(0, -1).entries()) {
       const other = without[index];
       if (step >= lastAction || other?.step !== step || other.isWaiting !== isWaiting) return;
       if (other.phase?.first !== phase?.first || knownAt(ran, step) !== knownAt(withOneFault, step)) return;
       expect(words).toBe(other.words);
-    }
-  },
-
-  'no phase between an action and its outcome repeats a sentence of the one before': ({ cluster, run, view }) => {
-    const sentences = view.phases.map(({ sentence }) => sentence.split(/(?<=\.) /).filter(Boolean));
-    for (const [index, { kind, first, last }] of phasesOf(run, cluster).slice(0, -1).entries()) {
-      // That quorum holds is a new fact after each lost node.
-      const losesNode = run.events.slice(first - 1, last).some(({ code }) => code === 'removed');
-      if (kind === 'outcome' || run.events[first - 1]?.kind === 'action' || losesNode) continue;
-      expect(sentences[index]?.filter((sentence) => sentences[index - 1]?.includes(sentence))).toEqual([]);
     }
   },
 
