@@ -78,6 +78,6 @@ it('a failure that misses a target is not also called untested', async () => {
 });
 
 it('shows that a storage counts as surviving any site if no question tries the loss of a site', async () => {
-  const text = twoLocations('site', 'storage SAN\nnode Unplaced { memory = 128GB }');
+  const text = twoLocations('site', 'storage SAN\nserver DC1\nserver DC2\nnode Unplaced { memory = 128GB }');
   expect((await run(['verify', '-', '--kinds', 'site'], text)).stdout).toContain('SAN has no site');
 });
