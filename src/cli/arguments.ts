@@ -288,7 +288,7 @@ function addMaintenance(program: Command, onCall: OnCall): void {
     .command('maintenance')
     .description('plan how to take something out of service, or to update all nodes: steps, times, interruptions')
     .argument(...fileArgument)
-    .addOption(formatOption(['text', 'json', 'scenario', 'powershell']))
+    .addOption(formatOption(['text', 'json', 'scenario', 'powershell', 'html', 'markdown']))
     .option(
       '--of <element>',
       'what to take out of service, such as "site North", "switch SW1" or cluster; can be repeated (default: all nodes, one after the other)',

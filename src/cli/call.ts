@@ -173,7 +173,7 @@ export interface CapacityCall {
 export interface MaintenanceCall extends RemedyOptions {
   readonly command: 'maintenance';
   readonly file: string;
-  readonly format: 'text' | 'json' | 'scenario' | 'powershell';
+  readonly format: 'text' | 'json' | 'scenario' | 'powershell' | 'html' | 'markdown';
   /** The elements to take out of service, as the user has written them; undefined: all nodes. */
   readonly of?: readonly string[];
   /** The time that each is off, ms. */

@@ -45,16 +45,17 @@ export interface TimeLineView {
   readonly work: readonly TimeLineRow[];
 }
 
-export interface InstructionView {
-  /** `2:15` */
+/** A line in the list of steps. */
+export interface StepLine {
+  /** `check`: a check or a wait. `work`: it switches the element itself off or on. `turn`: the way back begins. */
+  readonly kind: 'check' | 'step' | 'work' | 'turn';
+  /** `2:15`, in the first line of a step; otherwise empty. */
   readonly time: string;
-  /** `+1 day`, if the instruction before it was on another day; otherwise empty. */
+  /** `+1 day`, if the step before it was on another day; otherwise empty. */
   readonly day: string;
   readonly text: string;
   /** Sentences; can be empty. */
   readonly reason: string;
-  /** Whether it switches the element itself off or on. */
-  readonly isWork: boolean;
 }
 
 /** The work on one element. In the patch night, that is a node. */
@@ -62,7 +63,7 @@ export interface MaintenanceStepView {
   readonly host: string;
   /** `22:00 to 22:25` */
   readonly when: string;
-  readonly instructions: readonly InstructionView[];
+  readonly lines: readonly StepLine[];
   /** Says what is off although the plan does not stop it, and what a second failure would do; null if there is nothing to say. */
   readonly risk: string | null;
 }
@@ -96,6 +97,8 @@ export interface MaintenanceView {
   readonly movesFirst: boolean;
   /** Hosts that the patch night does not update. */
   readonly left: readonly string[];
+  /** What to check and to have at hand before the first step. */
+  readonly preparations: readonly StepLine[];
   readonly steps: readonly MaintenanceStepView[];
   readonly timeLine: TimeLineView;
   /** The line below the time line; can be empty. */

@@ -55,6 +55,8 @@ export interface PlanActionParams {
   readonly typed?: number | undefined;
   /** What a button refers to, and what was typed. */
   readonly texts?: readonly string[] | undefined;
+  /** What a saved document says about how it was made. */
+  readonly origin?: string | undefined;
 }
 
 /** The answer to a field whose text only the server can read. */
@@ -89,6 +91,8 @@ export type PlanActionResult =
   /** Opens the form for a new element of a kind. */
   | { readonly kind: 'newForm'; readonly adds: string }
   | { readonly kind: 'save'; readonly text: string; readonly label: string; readonly suffix: string }
+  /** A document in both formats. The user chooses one by the name of its file. */
+  | { readonly kind: 'saveReport'; readonly suffix: string; readonly html: string; readonly markdown: string }
   | { readonly kind: 'copy'; readonly text: string; readonly summary: string }
   | FieldResult
   | RefusedInput;

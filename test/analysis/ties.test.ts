@@ -121,7 +121,7 @@ describe('verdicts about a TPM or a device', () => {
   ])('maintenance counts the losses of a second failure by reason (%#)', (groups, text) => {
     const cluster = clusterOf(withGpus(groups));
     const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));
-    expect(layOut(maintenanceText(cluster, plan))).toMatch(new RegExp(`If \\w does, ${text}`));
+    expect(layOut(maintenanceText(cluster, { plan, questions: [] }))).toMatch(new RegExp(`If \\w does, ${text}`));
   });
 
   it.each([
@@ -142,6 +142,6 @@ describe('verdicts about a TPM or a device', () => {
     const cluster = clusterOf(design);
     const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));
     expect(plan.isPossible).toBe(isPossible);
-    expect(layOut(maintenanceText(cluster, plan))).toContain(text);
+    expect(layOut(maintenanceText(cluster, { plan, questions: [] }))).toContain(text);
   });
 });

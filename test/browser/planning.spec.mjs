@@ -113,7 +113,7 @@ describe('planning maintenance', () => {
 
   it('saves the PowerShell commands', async () => {
     const { page, folder } = window();
-    await frame.getByRole('button', { name: 'Save Checklist…' }).click();
+    await frame.getByRole('button', { name: 'Save PowerShell Script…' }).click();
     await page.locator('.quick-input-widget input.input').waitFor();
     await page.keyboard.press('Enter');
     const file = path.join(folder, 'three-node-lab-maintenance.ps1');

@@ -49,7 +49,13 @@ function tier(rto: string, ofDisaster: string): string {
 const designs = {
   memory: [cluster(), node('N1'), small, ...array, mail],
   rule: [cluster(), ...twoNodes, ...array, ...pair],
-  ruleAndMemory: [cluster(), ...twoNodes, small, ...array, ...pair],
+  ruleAndMemory: [
+    cluster(),
+    ...twoNodes,
+    small,
+    ...array,
+    ...pair.map((line) => line.replace(/^group Web \{/, '$& priority = high ')),
+  ],
   enforcedClass: [
     blamed(cluster('cluster_enforced_anti_affinity = true')),
     ...twoNodes,

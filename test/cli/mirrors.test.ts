@@ -136,7 +136,7 @@ describe('the answers for a mirror', () => {
     [`simulate rooms ${tooEarly} @ 30m force failover of SAN to A`, 'an array that was up to 20 min behind'],
     ['simulate noArbiter @ 0s fail array SAN in A @ 10m force failover of SAN to B', 'An administrator forced the failover.'],
     ['simulate onePlace @ 0s fail array SAN @ 1m fail array SAN second', 'the second array of SAN'],
-    ['maintenance virtual', 'The next node must wait for the synchronization.'],
+    ['maintenance virtual', 'shows both arrays as synchronized.'],
     ['maintenance virtual --format powershell', 'that both arrays are synchronized'],
     ['capacity virtual', 'These nodes stay in every answer'],
     ['export rooms --to markdown', 'SAN has two mirrored arrays, in A and in B, with the arbiter in Gate.'],

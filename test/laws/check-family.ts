@@ -9,8 +9,12 @@ import { Sample } from './sample';
 import { laws } from './table';
 
 const wantedLaw = process.env['HACLUSTER_LAW'];
-if (wantedLaw !== undefined && !laws.some(([law]) => law.name === wantedLaw))
-  throw new Error(`HACLUSTER_LAW names no law of the table: ${wantedLaw}`);
+
+function isWanted({ name }: Law): boolean {
+  return wantedLaw?.split(',').includes(name) ?? true;
+}
+
+if (!laws.some(([law]) => isWanted(law))) throw new Error(`HACLUSTER_LAW names no law of the table: ${wantedLaw}`);
 
 /** One number stands for all choices, so that a counterexample stays short. */
 const anySeed = fc.noShrink(fc.noBias(fc.nat()));
@@ -27,7 +31,7 @@ interface Row {
 
 function rowsOf(family: Family): readonly Row[] {
   return laws
-    .filter(([law]) => wantedLaw === undefined || law.name === wantedLaw)
+    .filter(([law]) => isWanted(law))
     .flatMap(([law, { [family]: designs }]) => (designs === undefined ? [] : { law, designs: propertyRuns(designs) }));
 }
 

@@ -13,6 +13,7 @@ import * as names from './subjects/names';
 import * as needs from './subjects/needs';
 import * as omissions from './subjects/omissions';
 import * as oneAnswer from './subjects/one-answer';
+import * as plans from './subjects/plans';
 import * as questions from './subjects/questions';
 import * as recoveries from './subjects/recoveries';
 import * as results from './subjects/results';
@@ -99,6 +100,14 @@ export const laws: readonly (readonly [Law, Partial<Record<Family, number>>])[] 
   [questions.everyCautiousValueReachesTheModel, { guesses: 60, targets: 15 }],
   [questions.anAnsweredQuestionIsNotAskedAgain, { guesses: 30, targets: 4 }],
   [questions.confirmingAGuessChangesNoAnswer, { guesses: 30, targets: 4 }],
+
+  [plans.aPlanSaysWhatItsScenarioShows, { scenarios: 60, targets: 6 }],
+  [plans.aPlanThatPassesLosesNothing, { scenarios: 60, targets: 6 }],
+  [plans.theWorkOnAnElementDamagesNothing, { scenarios: 60, targets: 6 }],
+  [plans.whatReturnsWithoutAPlanReturnsWithIt, { scenarios: 60, targets: 6 }],
+  [plans.aStepWithAReserveSurvivesASecondNode, { scenarios: 30 }],
+  [plans.aPatchNightThatMayEndEarlyHasTheSameResult, { scenarios: 40 }],
+  [plans.allViewsOfAPlanHaveTheSameSteps, { scenarios: 30 }],
 
   [results.everyOutageHasAReasonAndEveryEventACode, { scenarios: 600 }],
   [results.theEndStateConfirmsWhySomethingStaysDown, { scenarios: 600 }],

@@ -21,7 +21,7 @@ import {
   replicaDesign,
   witnessIn,
 } from '../presentation/recovery/designs';
-import { checklistOf } from '../interchange/export/checklist-of';
+import { maintenanceScript } from '../../src/presentation/maintenance/script';
 import { clusterOf, designOf } from '../support/design';
 import { checkCmdlets, hasReference } from './cmdlet-reference';
 import { collector, isInstalled, writeFiles } from './powershell';
@@ -78,7 +78,10 @@ function workChecklists(version: Version): readonly string[] {
   return designs.flatMap((design) => {
     const cluster = clusterOf(design.replace(/"20\d\d"/, `"${version}"`));
     return ['site East', 'site West', 'cluster'].map((element) =>
-      checklistOf(cluster, runToEnd(planMaintenance(cluster, { of: [element], order: undefined, update_ms: 60_000 }))),
+      maintenanceScript(
+        cluster,
+        runToEnd(planMaintenance(cluster, { of: [element], order: undefined, update_ms: 60_000 })),
+      ),
     );
   });
 }
@@ -108,7 +111,7 @@ function scriptsFor(version: Version): Readonly<Record<string, string>> {
     ),
     ...fixes,
     ...recoveryCommands(version),
-    checklistOf(cluster, runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 60_000 }))),
+    maintenanceScript(cluster, runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 60_000 }))),
     ...workChecklists(version),
     readFileSync(collector, 'utf8'),
   ];

@@ -3,7 +3,7 @@ import { planMaintenance } from '../../src/analysis/maintenance/planner';
 import { machinesOf } from '../../src/model/owners';
 import { availabilityGroupType, availabilityResourcesOf } from '../../src/model/replicas';
 import { runToEnd } from '../../src/util/slices';
-import { checklistOf } from '../interchange/export/checklist-of';
+import { maintenanceScript } from '../../src/presentation/maintenance/script';
 import { clusterOf } from '../support/design';
 
 /** How the cluster and its administrator differ from the design. `maintenance.psm1` reads it. */
@@ -91,7 +91,16 @@ export function filesOf(
     }));
   const witnessName = cluster.quorum?.values.witness?.text;
   return {
-    [`${name}.ps1`]: checklistOf(cluster, plan),
-    [`${name}.json`]: JSON.stringify({ nodes, groups, machines, volumes, witnessName, answers: [], ...lab }),
+    [`${name}.ps1`]: maintenanceScript(cluster, plan),
+    [`${name}.json`]: JSON.stringify({
+      version: cluster.version,
+      nodes,
+      groups,
+      machines,
+      volumes,
+      witnessName,
+      answers: [],
+      ...lab,
+    }),
   };
 }

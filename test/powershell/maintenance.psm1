@@ -4,12 +4,12 @@
 function Start-Lab($Case) {
     $global:Lab = @{
         Case = $Case; Log = [Collections.Generic.List[string]]::new(); Answers = [Collections.Queue] @($Case.answers); Sleeps = 0; Starting = 0; Boot = [datetime] '2020-01-01'; Outdated = $Case.outdated
-        Nodes = @($Case.nodes | ForEach-Object { [pscustomobject] @{ Name = $_; State = $Case.states.$_ ?? 'Up'; DrainStatus = 'NotInitiated'; IsOff = $false; Startup = 'Automatic'; Next = 'Up' } })
+        Nodes = @($Case.nodes | ForEach-Object { [pscustomobject] @{ Name = $_; State = $Case.states.$_ ?? 'Up'; DrainStatus = 'NotInitiated'; IsOff = $false; HasService = $true; Startup = 'Automatic'; Next = 'Up' } })
         Groups = @($Case.groups | ForEach-Object { [pscustomobject] @{ Name = $_.name; OwnerNode = $_.owner; State = 'Online'; Resource = $_.resource; Type = $_.type; Priority = $_.priority; IsCoreGroup = $_.name -eq 'Cluster Group' } })
         GuestRoles = $Case.guests.roles; StoppedNlb = @()
         Machines = @($Case.machines | Where-Object { $_ } | ForEach-Object { [pscustomobject] @{ Name = $_.name; Role = $_.role; Node = $_.node; State = 'Running' } })
         Volumes = @($Case.volumes | Where-Object { $_ } | ForEach-Object { [pscustomobject] @{ Name = $_.name; OwnerNode = $_.owner; State = 'Online'; Path = $_.path; Mode = $_.mode } })
-        Witness = $Case.witness ?? 'Online'; IsStopped = $false; Fails = $Case.fails
+        Witness = $Case.witness ?? 'Online'; PoolStarting = 0; IsStopped = $false; Fails = $Case.fails
     }
     $env:COMPUTERNAME = $Case.computer ?? $Case.nodes[0]
     foreach ($node in $global:Lab.Nodes) {
@@ -30,7 +30,8 @@ function Start-Power {
     $lab = $global:Lab
     foreach ($node in $lab.Nodes | Where-Object IsOff) {
         $node.IsOff = $false
-        if ($node.Startup -eq 'Automatic') { $node.State, $lab.IsStopped = $node.Next, $false }
+        $node.HasService = $node.Startup -eq 'Automatic'
+        if ($node.HasService) { $node.State, $lab.IsStopped = $node.Next, $false }
     }
     if ($lab.Case.storage -and -not $lab.IsStopped) { $lab.Outdated = 6 }
 }
@@ -48,13 +49,12 @@ function Suspend-Guest([string] $Name) {
 # The administrator does in the guests what a question says.
 function Invoke-Instruction([string] $Text) {
     $lab = $global:Lab
-    if ($Text -match '^If (\S+) is on (.+), run this (?:in SQL Server )?on (\w+)') {
-        $role = $lab.GuestRoles | Where-Object name -eq $Matches[1]
-        $to = $Matches[3]
-        if ($role -and $role.owner -in ($Matches[2] -split ' or ')) { $role.owner = $to; $lab.Log.Add("$($role.name) to $to") }
+    if ($Text -match '(?m)^(?:Move (\S+) to (\w+) in \w+,|Fail (\S+) over to (\w+) in SQL Server)') {
+        $name, $to = "$($Matches[1])$($Matches[3])", "$($Matches[2])$($Matches[4])"
+        $lab.GuestRoles | Where-Object name -eq $name | ForEach-Object { $_.owner = $to; $lab.Log.Add("$name to $to") }
     }
-    elseif ($Text -match 'Run this in (\w+),.*nlb.exe drainstop$' -and $lab.Case.guests) { $lab.StoppedNlb += $Matches[1]; $lab.Log.Add("NLB off in $($Matches[1])") }
-    elseif ($Text -match 'NLB in (\w+),.*nlb.exe start$' -and $Matches[1] -in $lab.StoppedNlb) { $lab.StoppedNlb = @($lab.StoppedNlb -ne $Matches[1]); $lab.Log.Add("NLB on in $($Matches[1])") }
+    elseif ($Text -match '# On (\w+):\s+nlb.exe drainstop') { $lab.StoppedNlb += $Matches[1]; $lab.Log.Add("NLB off in $($Matches[1])") }
+    elseif ($Text -match '# On (\w+):\s+nlb.exe start') { $lab.StoppedNlb = @($lab.StoppedNlb -ne $Matches[1]); $lab.Log.Add("NLB on in $($Matches[1])") }
 }
 
 # Logs a change, unless the case lets its cmdlet fail. Like the real ones, it then writes an error that ends nothing by itself.
@@ -63,8 +63,11 @@ function Test-Success($Cmdlet, [string] $Entry) {
         $Cmdlet.WriteError([Management.Automation.ErrorRecord]::new([Exception] 'The cmdlet fails.', 'Lab', 'NotSpecified', $null))
         return $false
     }
-    if ($Cmdlet.MyInvocation.MyCommand.Parameters.ContainsKey('Cluster')) { Assert-Reachable $Cmdlet.MyInvocation.BoundParameters.Cluster }
-    if ($Cmdlet.MyInvocation.MyCommand.Parameters.ContainsKey('CimSession')) { Assert-Reachable $Cmdlet.MyInvocation.BoundParameters.CimSession }
+    $bound = $Cmdlet.MyInvocation.BoundParameters
+    # An object knows its cluster. No document says what happens if -Cluster is given too.
+    if ($bound.InputObject -and $bound.Cluster) { throw '-Cluster is given with an object.' }
+    if ($Cmdlet.MyInvocation.MyCommand.Parameters.ContainsKey('Cluster') -and -not $bound.InputObject) { Assert-Reachable $bound.Cluster }
+    if ($Cmdlet.MyInvocation.MyCommand.Parameters.ContainsKey('CimSession')) { Assert-Reachable $bound.CimSession }
     if ($Entry) { $global:Lab.Log.Add($Entry) }
     $true
 }
@@ -73,6 +76,7 @@ function Start-Sleep([int] $Seconds) {
     $lab = $global:Lab
     if (++$lab.Sleeps -gt 100) { throw 'It waits without end.' }
     if ($lab.Starting -and --$lab.Starting -eq 0) { $lab.Restarted.State = 'Paused' }
+    if ($lab.PoolStarting -and --$lab.PoolStarting -eq 0) { $lab.Log.Add('pool healthy') }
     # Storage Replica also catches up while a node is paused.
     $repairing = $lab.Case.computer -and $lab.Case.storage -eq 'replica' ? @('Up', 'Paused') : @('Up')
     if ($lab.Outdated -and -not $lab.Case.neverRepaired -and -not ($lab.Nodes | Where-Object State -notin $repairing) -and --$lab.Outdated -eq 0) { $lab.Log.Add('up to date') }
@@ -88,7 +92,7 @@ function Read-Host([string] $Prompt, [switch] $AsSecureString) {
     elseif ($lab.HasStopped -and $Prompt -match 'begin, resume') { $answer = $lab.Case.goesOnWith }
     $lab.Log.Add("'$answer'")
     if ($answer -eq 'on') { Start-Power }
-    if ($answer -eq 'done' -and $lab.Question -match 'AVAILABILITY_MODE = (\w+)_COMMIT') { $lab.Log.Add($Matches[1].ToLower()) }
+    if ($answer -eq 'done' -and $lab.Question -match '(?s)Make the replica.*AVAILABILITY_MODE = (\w+)_COMMIT') { $lab.Log.Add($Matches[1].ToLower()) }
     if ($lab.Log.Count -gt 100) { throw 'It asks without end.' }
     if ($answer -eq 'done') { Invoke-Instruction $lab.Question }
     if ($answer -eq $lab.Case.guests.move.answer -and -not $lab.HasMoved) {
@@ -101,17 +105,24 @@ function Read-Host([string] $Prompt, [switch] $AsSecureString) {
         $lab.Restarted, $lab.Starting, $lab.Drained.State = $lab.Drained, 3, 'Down'
         if ($lab.Case.storage) { $lab.Outdated = 6 }
     }
-    if ($answer -eq 'done' -and $lab.Question -cmatch '^(.+) has the primary .* \[(.+)\] FAILOVER;$' -and -not $lab.Case.forgetsFailover) {
+    if ($answer -eq 'done' -and $lab.Question -cmatch 'Run this in SQL Server on (.+):\s+ALTER AVAILABILITY GROUP \[(.+)\] FAILOVER;' -and -not $lab.Case.forgetsFailover) {
+        $to = $Matches[1]
         $group = $lab.Groups | Where-Object Resource -eq $Matches[2].Replace(']]', ']')
-        $group.OwnerNode = Find-Other $Matches[1]
-        if ($lab.Case.computer -and $lab.Question -match 'SQL Server on (\w+):') { $group.OwnerNode = $Matches[1]; $lab.Log.Add("primary on $($Matches[1])") }
+        $group.OwnerNode = (Find-Node $to) ? $to : (Find-Other $group.OwnerNode)
+        if ($lab.Case.computer) { $lab.Log.Add("primary on $($group.OwnerNode)") }
     }
+    $lab.Question = ''
     $answer
 }
+# The question is all that was shown since the last answer.
 function Write-Host([string] $Text) {
-    $global:Lab.Question = $Text
+    $global:Lab.Question += "$Text`n"
     $global:Lab.Shown += "$Text`n"
 }
+
+# The older module of Hyper-V is on every current computer.
+function Get-Module([string] $Name, [switch] $ListAvailable) { '2.0.0.0', '1.1' | ForEach-Object { [pscustomobject] @{ Version = [version] $_ } } }
+function Import-Module([string] $Name, [version] $RequiredVersion, [switch] $Force) { $global:Lab.HyperVModule = $RequiredVersion }
 
 function Get-Credential([string] $Message) { $global:Lab.Log.Add('password typed'); [pscredential]::new('user', (ConvertTo-SecureString 'the-secret' -AsPlainText)) }
 
@@ -139,6 +150,16 @@ function Set-Service {
     if ($node.IsOff) { throw "$ComputerName is off." }
     if (Test-Success $PSCmdlet "$StartupType $ComputerName") { $node.Startup = $StartupType }
 }
+function Get-Service {
+    [CmdletBinding()] param([string] $ComputerName, [ValidateSet('ClusSvc')] [string] $Name)
+    Find-Node $ComputerName
+}
+function Start-Service {
+    [CmdletBinding()] param([Parameter(ValueFromPipeline)] $InputObject)
+    if ($InputObject.Startup -eq 'Disabled') { throw 'The service is disabled.' }
+    $InputObject.HasService = $true
+    $global:Lab.PoolStarting = 8
+}
 function Get-ClusterQuorum {
     [CmdletBinding()] param([string] $Cluster)
     $state = $global:Lab.Witness
@@ -146,7 +167,7 @@ function Get-ClusterQuorum {
 }
 function Get-ClusterParameter {
     [CmdletBinding()] param([string] $Cluster, [Parameter(Mandatory, ValueFromPipeline)] $InputObject, [string] $Name)
-    [pscustomobject] @{ Value = $global:Lab.Case.witnessName }
+    if (Test-Success $PSCmdlet) { [pscustomobject] @{ Value = $global:Lab.Case.witnessName } }
 }
 function Set-ClusterQuorum {
     [CmdletBinding()] param([string] $Cluster, [Alias('NodeMajority')] [switch] $NoWitness, [Alias('NodeAndFileShareMajority')] [string] $FileShareWitness, [pscredential] $Credential, [switch] $CloudWitness, [string] $AccountName, [string] $AccessKey)
@@ -159,20 +180,21 @@ function Get-CimInstance {
     if (Test-Success $PSCmdlet) { [pscustomobject] @{ Node = $ComputerName; LastBootUpTime = $global:Lab.Boot; LocalDateTime = $global:Lab.Boot.AddHours(1) } }
 }
 # The log says in capitals what a node takes with it.
-function Invoke-CimMethod {
-    [CmdletBinding()] param($InputObject, [ValidateSet('Win32Shutdown')] [string] $MethodName, [hashtable] $Arguments)
+function Stop-Computer {
+    [CmdletBinding()] param([Parameter(Mandatory)] [string] $ComputerName, [switch] $Force)
     $lab = $global:Lab
-    $node = Find-Node $InputObject.Node
+    $node = Find-Node $ComputerName
     if (-not (Test-Success $PSCmdlet "shut down $($node.Name)")) { return }
     if (-not $lab.IsStopped) { $lab.Groups + $lab.Volumes | Where-Object { $_.OwnerNode -eq $node.Name -and $_.State -eq 'Online' } | ForEach-Object { $lab.Log.Add("$($_.Name) STOPS") } }
     if ($node.State -ne 'Down') { $node.Next = $node.State }
     $node.State, $node.IsOff = 'Down', $true
-    [pscustomobject] @{ ReturnValue = 0 }
 }
 function Get-VM {
     [CmdletBinding()] param([string] $ComputerName)
     $lab = $global:Lab
     if (-not (Test-Success $PSCmdlet)) { return }
+    if ((Find-Node $ComputerName).IsOff) { throw "$ComputerName is off." }
+    if ($lab.Case.computer -and $lab.Case.version -like '2012*' -and $lab.HyperVModule -ne '1.1') { throw 'This module cannot manage that release.' }
     $lab.Case.guests.unclustered | Where-Object node -eq $ComputerName | ForEach-Object { [pscustomobject] @{ Name = $_.name; State = 'Running' } }
     $lab.Machines | Where-Object { ($_.Node ?? ($lab.Groups | Where-Object Name -eq $_.Role).OwnerNode) -eq $ComputerName }
 }
@@ -185,7 +207,10 @@ function Stop-VM {
 }
 function Start-VM {
     [CmdletBinding()] param([Parameter(ValueFromPipeline)] $VM)
-    process { if (Test-Success $PSCmdlet "guest $($VM.Name) on") { $VM.State = 'Running' } }
+    process {
+        if ($VM.Node -and -not (Find-Node $VM.Node).HasService) { throw 'No virtual machine starts while the cluster service is stopped.' }
+        if (Test-Success $PSCmdlet "guest $($VM.Name) on") { $VM.State = 'Running' }
+    }
 }
 function Get-ClusterSharedVolume { [CmdletBinding()] param([string] $Cluster) if (Test-Success $PSCmdlet) { $global:Lab.Volumes } }
 function Move-ClusterSharedVolume {
@@ -203,7 +228,10 @@ function Stop-ClusterResource {
 }
 function Start-ClusterResource {
     [CmdletBinding()] param([string] $Cluster, [Parameter(ValueFromPipeline)] $InputObject)
-    process { if (Test-Success $PSCmdlet "online $($InputObject.Name)") { $InputObject.State = 'Online' } }
+    process {
+        if ($global:Lab.PoolStarting) { throw 'The pool is not healthy yet.' }
+        if (Test-Success $PSCmdlet "online $($InputObject.Name)") { $InputObject.State = 'Online' }
+    }
 }
 function Get-ClusterNode { [CmdletBinding()] param([string] $Cluster) if (Test-Success $PSCmdlet) { $global:Lab.Nodes } }
 function Get-ClusterGroup { [CmdletBinding()] param([string] $Cluster) if (Test-Success $PSCmdlet) { $global:Lab.Groups } }
@@ -216,6 +244,7 @@ function Get-ClusterResource {
 
 function Suspend-ClusterNode {
     [CmdletBinding()] param([string] $Cluster, [string] $Name, [switch] $Drain, [switch] $Wait)
+    if ($Drain -and (Find-Node $Name).State -ne 'Up') { throw 'No document says that a paused node can be drained.' }
     if (-not (Test-Success $PSCmdlet "$($Drain ? 'drain' : 'pause') $Name")) { return }
     $lab = $global:Lab
     if (-not $Drain) { (Find-Node $Name).State = 'Paused'; return }
@@ -246,7 +275,7 @@ function Stop-ClusterNode {
     if (-not (Test-Success $PSCmdlet "stop $Name")) { return }
     $node = Find-Node $Name
     $node.Next, $node.State = $node.State, 'Down'
-    $global:Lab.Volumes | Where-Object OwnerNode -eq $Name | ForEach-Object { $_.OwnerNode = Find-Other $Name }
+    $global:Lab.Volumes + $global:Lab.Groups | Where-Object OwnerNode -eq $Name | ForEach-Object { $_.OwnerNode = Find-Other $Name }
 }
 function Start-ClusterNode { [CmdletBinding()] param([string] $Cluster, [string] $Name) if (Test-Success $PSCmdlet "start $Name") { (Find-Node $Name).State = 'Up' } }
 function Stop-ClusterGroup {
@@ -278,6 +307,10 @@ function Get-VirtualDisk {
     # The volume is degraded before its repair starts, and healthy before the job ends.
     [pscustomobject] @{ FriendlyName = 'Volume'; HealthStatus = $global:Lab.Outdated -gt 1 ? 'Warning' : 'Healthy' }
 }
+function Get-StoragePool {
+    [CmdletBinding()] param([string] $CimSession)
+    if (Test-Success $PSCmdlet) { [pscustomobject] @{ FriendlyName = 'Pool'; IsPrimordial = $false; HealthStatus = $global:Lab.PoolStarting ? 'Warning' : 'Healthy' } }
+}
 function Get-StorageJob {
     [CmdletBinding()] param([string] $CimSession)
     if (Test-Success $PSCmdlet) { [pscustomobject] @{ Name = 'Repair'; JobState = $global:Lab.Outdated -eq 1 ? 'Running' : 'Completed' } }
@@ -285,12 +318,12 @@ function Get-StorageJob {
 function Get-StorageScaleUnit { [CmdletBinding()] param([string] $CimSession) $global:Lab.Nodes | ForEach-Object { [pscustomobject] @{ FriendlyName = $_.Name } } }
 function Get-StorageFaultDomain { [CmdletBinding()] param([string] $CimSession, [ValidateSet('StorageScaleUnit')] [string] $Type) Get-StorageScaleUnit }
 function Enable-StorageMaintenanceMode {
-    [CmdletBinding()] param([Parameter(ValueFromPipeline)] $InputObject)
+    [CmdletBinding()] param([Parameter(ValueFromPipeline)] $InputObject, [string] $CimSession)
     [void] (Test-Success $PSCmdlet "drives of $($InputObject.FriendlyName) off")
 }
 function Disable-StorageMaintenanceMode {
-    [CmdletBinding()] param([Parameter(ValueFromPipeline)] $InputObject)
-    $global:Lab.Log.Add("drives of $($InputObject.FriendlyName) on")
+    [CmdletBinding()] param([Parameter(ValueFromPipeline)] $InputObject, [string] $CimSession)
+    [void] (Test-Success $PSCmdlet "drives of $($InputObject.FriendlyName) on")
 }
 function Get-SRGroup {
     [CmdletBinding()] param([string] $CimSession)
@@ -315,4 +348,4 @@ function Set-SRPartnership {
     $volume.Mode = $ReplicationMode
     if ($ReplicationMode -eq 'Synchronous') { $global:Lab.Outdated = 3 }
 }
-Export-ModuleMember -Function Start-*, Stop-*, Get-*, Set-*, Read-Host, Write-Host, Invoke-CimMethod, *-Cluster*, *-StorageMaintenanceMode
+Export-ModuleMember -Function Start-*, Stop-*, Get-*, Set-*, Read-Host, Write-Host, Import-Module, *-Cluster*, *-StorageMaintenanceMode

@@ -36,14 +36,7 @@ const guestService =
 const farm = 'nlb_cluster Web { members = [S1, S2] }';
 const local = `${plain}virtual_machine S1 { host = A  memory = 4GB }\nvirtual_machine S2 { host = B  memory = 4GB }
 ${guestDatabases.replace('group Db {', '$& owner = S2 ')}\n`;
-const lateWitness = guests(
-  'low',
-  `virtual_machine FS { host = A  memory = 4GB }
-group P { owner = A  virtual_machine P { memory = 4GB  possible_owners = [A] } }
-${guestService.replace('"account"', '"//FS/G"')}`,
-);
 const swapped = { S1: 'B', S2: 'A' };
-const onlyA = (...answers: readonly string[]): readonly string[] => ['drain', ...answers, 'skip'];
 const odd = 'Büro’; $(throw 1) ]';
 
 function primary(name: string, resource: string, owner: string): Lab {
@@ -52,14 +45,18 @@ function primary(name: string, resource: string, owner: string): Lab {
 
 /** The log of a node that is updated. Answers are in quotes. */
 function updated(node: string, before = '', failback = 'Immediate'): string {
-  return `'drain', ${before}drain ${node}, 'updated', resume ${node} ${failback}`;
+  return `'begin', ${before}drain ${node}, 'updated', resume ${node} ${failback}`;
+}
+
+function drainedNlb(node: string, member: string): string {
+  return `${updated(node, `'done', 'done', NLB off in ${member}, `)}, 'done', NLB on in ${member}, 'up'`;
 }
 
 const synchronized = "'synchronized', ";
 const failedOver = "'synchronized', 'done', ";
 const repaired = `${updated('A')}, up to date, ${updated('B')}, up to date`;
 const drivesOff = (node: string): string =>
-  `'drain', drain ${node}, drives of ${node} off, 'updated', drives of ${node} on, resume ${node} Immediate, up to date`;
+  `'begin', drain ${node}, drives of ${node} off, 'updated', drives of ${node} on, resume ${node} Immediate, up to date`;
 const notTold = 'was not told to continue';
 
 // prettier-ignore
@@ -67,75 +64,67 @@ const cases: readonly (readonly [name: string, design: string, lab: Lab, log: st
   ['asks before each drain and waits for each update', machine, {}, `${updated('A')}, ${updated('B')}`],
   ['stops when told to', machine, { answers: ['stop'] }, "'stop'", notTold],
   ['takes no other answer', machine, { answers: ['', 'yes', 'updated'] }, "'', 'yes', 'updated'", notTold],
-  ['does not resume a node that is not updated', machine, { answers: ['drain', 'stop'] }, "'drain', drain A, 'stop'", notTold],
+  ['does not resume a node that is not updated', machine, { answers: ['begin', 'stop'] }, "'begin', drain A, 'stop'", notTold],
   ['skips a node', machine, { answers: ['skip'] }, `'skip', ${updated('B')}`],
   ['continues an interrupted run', machine, { states: { B: 'Paused' }, answers: ['skip', 'resume'] }, "'skip', 'resume', resume B Immediate"],
-  ['drains no second node', machine, { states: { B: 'Paused' } }, "'drain'", 'A is not drained. B is Paused.'],
+  ['drains no second node', machine, { states: { B: 'Paused' } }, "'begin'", 'The work cannot begin. B is Paused.'],
   ['accepts a node that the design has down', `${machine}node C { memory = 1GB  state = down }`, { states: { C: 'Down' } }, `${updated('A')}, ${updated('B')}`],
   ['refuses another cluster', machine, { nodes: ['A', 'X'] }, '', 'The cluster has no node B.'],
   ['asks about a node that the design lacks', machine, { nodes: ['A', 'B', 'X'], answers: ['stop'] }, "'stop'", notTold],
   ['continues if that node is accepted', machine, { nodes: ['A', 'B', 'X'] }, `'accept', ${updated('A')}, ${updated('B')}`],
-  ['drains nothing while the witness has failed', machine, { witness: 'Failed' }, "'drain'", 'The witness W is Failed.'],
+  ['drains nothing while the witness has failed', machine, { witness: 'Failed' }, "'begin'", 'The witness W is Failed.'],
   ['needs no witness', machine.replace(/quorum \{.*?\}/, ''), { witness: 'none' }, `${updated('A')}, ${updated('B')}`],
-  ['resumes a node only after its restart', machine, { restartsAt: 'check', answers: ['skip'] }, "'skip', 'drain', drain B, 'updated', 'check', resume B Immediate"],
-  ['asks if it cannot read the boot time', machine, { fails: 'Get-CimInstance', answers: ['skip', 'drain', 'updated', 'accept'] }, "'skip', 'drain', drain B, 'updated', 'accept', resume B Immediate"],
-  ['stops if a drain is not completed', machine, { drainStatus: 'Failed' }, "'drain', drain A", 'The drain of A is not completed'],
-  ['stops if a drain fails against the plan', machine, { stuck: ['VM'] }, "'drain', drain A", 'The drain has failed.'],
+  ['resumes a node only after its restart', machine, { restartsAt: 'check', answers: ['skip'] }, "'skip', 'begin', drain B, 'updated', 'check', resume B Immediate"],
+  ['asks if it cannot read the boot time', machine, { fails: 'Get-CimInstance', answers: ['skip', 'begin', 'updated', 'accept'] }, "'skip', 'begin', drain B, 'updated', 'accept', resume B Immediate"],
+  ['stops if a drain is not completed', machine, { drainStatus: 'Failed' }, "'begin', drain A", 'The drain of A is not completed'],
+  ['stops if a drain fails against the plan', machine, { stuck: ['VM'] }, "'begin', drain A", 'The drain has failed.'],
   ['continues if a drain fails as planned', pinned, { stuck: ['P'] }, `'accept', ${updated('A', "'accept', ")}, 'done', ${updated('B')}`],
-  ['asks if that drain leaves another role', pinned, { stuck: ['P', 'VM'], answers: ['accept', 'drain', 'accept', 'check', 'stop'] }, "'accept', 'drain', 'accept', drain A, 'check', 'stop'", notTold],
-  ['stops if that drain does not begin', pinned, { fails: 'Suspend-ClusterNode' }, "'accept', 'drain', 'accept'", 'The drain of A is not completed'],
-  ['stops if that drain has not ended', pinned, { drainStatus: 'InProgress' }, "'accept', 'drain', 'accept', drain A", 'The drain of A is not completed'],
-  ['asks before the update if a role has failed', machine, { roleFails: true, answers: ['drain', 'check', 'stop'] }, "'drain', drain A, 'check', 'stop'", notTold],
+  ['asks if that drain leaves another role', pinned, { stuck: ['P', 'VM'], answers: ['accept', 'begin', 'accept', 'check', 'stop'] }, "'accept', 'begin', 'accept', drain A, 'check', 'stop'", notTold],
+  ['stops if that drain does not begin', pinned, { fails: 'Suspend-ClusterNode' }, "'accept', 'begin', 'accept'", 'The drain of A is not completed'],
+  ['stops if that drain has not ended', pinned, { drainStatus: 'InProgress' }, "'accept', 'begin', 'accept', drain A", 'The drain of A is not completed'],
+  ['asks before the update if a role has failed', machine, { roleFails: true, answers: ['begin', 'check', 'stop'] }, "'begin', drain A, 'check', 'stop'", notTold],
   ...([
-    ['Get-ClusterNode', ''], ['Get-ClusterResource', "'drain'"], ['Get-ClusterGroup', "'drain'"], ['Suspend-ClusterNode', "'drain'"],
-    ['Resume-ClusterNode', "'drain', drain A, 'updated'"], ['Get-VirtualDisk', "'drain'"], ['Get-StorageJob', "'drain'"], ['Get-ClusterQuorum', "'drain'"],
+    ['Get-ClusterNode', ''], ['Get-ClusterResource', ''], ['Get-ClusterGroup', "'begin'"], ['Suspend-ClusterNode', "'begin'"],
+    ['Resume-ClusterNode', "'begin', drain A, 'updated'"], ['Get-VirtualDisk', "'begin'"], ['Get-StorageJob', "'begin'"], ['Get-ClusterQuorum', "'begin'"],
   ] as const).map(([fails, log]) => [`stops at an error of ${fails}`, pool, { storage: 'pool', fails }, log, 'The cmdlet fails.'] as const),
 
   ['updates the primary last, after a failover', databases, {}, `${updated('B', synchronized)}, ${updated('A', failedOver)}, 'synchronized'`],
   ['fails over without a synchronous partner in the design', databases.replace('replica B', 'replica B { mode = asynchronous }'), {}, `'accept', ${updated('B', synchronized)}, ${updated('A', failedOver)}, 'synchronized'`],
   ['finds a primary that has moved, in a role of another name', databases, primary('Other', 'Sales', 'B'), `${updated('B', failedOver)}, ${updated('A', failedOver)}, 'synchronized'`],
-  ['finds an availability group that is not designed', plain, primary('X', 'Y', 'B'), `${updated('A', synchronized)}, ${updated('B', failedOver)}, 'synchronized'`],
+  ['stops if an availability group is not designed', plain, primary('X', 'Y', 'B'), '', 'The design has no availability group Y,'],
   ['stops if a designed availability group is missing', databases, primary('Sales', 'Other', 'A'), '', 'The cluster has no availability group Sales.'],
   ['stops if an imported one is missing', `${plain}group G { resource AG { type = "${availabilityGroupType}" } }`, { groups: [] }, '', 'no availability group AG.'],
-  ['does not believe in a failover', databases, { forgetsFailover: true, answers: ['skip', 'drain', 'synchronized', 'done', 'done', 'stop'] }, "'skip', 'drain', 'synchronized', 'done', 'done', 'stop'", notTold],
+  ['does not believe in a failover', databases, { forgetsFailover: true, answers: ['skip', 'begin', 'synchronized', 'done', 'done', 'stop'] }, "'skip', 'begin', 'synchronized', 'done', 'done', 'stop'", notTold],
   ['waits for an availability group in guests', guests('medium', guestDatabases), {}, `${updated('A', synchronized)}, ${updated('B', synchronized)}, 'synchronized'`],
-  ['waits for interrupted guests to join first', guests('low', guestDatabases), { guests: {} }, `${updated('A', failedOver)}, 'up', ${updated('B', failedOver)}, 'up', 'synchronized'`],
+  ['waits for interrupted guests to join first', guests('low', guestDatabases), { guests: {} }, `${updated('A', `${failedOver}'done', `)}, 'up', ${updated('B', `${failedOver}'done', `)}, 'up', 'synchronized'`],
   ['keeps names as text', databases.replaceAll('Sales', `"${odd}"`).replaceAll(/\bA\b/g, `"A${odd}"`), {}, `${updated('B', synchronized)}, ${updated(`A${odd}`, failedOver)}, 'synchronized'`],
 
-  ['moves roles off the member that a node really runs', guests('low', guestService), { owners: swapped, guests: { roles: [{ name: 'R', owner: 'S2' }] } }, `${updated('A', "'done', R to S1, ")}, 'up', ${updated('B', "'done', R to S2, ")}, 'up'`],
-  ['leaves a role on the member that stays', guests('low', guestService), { owners: swapped, guests: { roles: [{ name: 'R', owner: 'S1' }] } }, `${updated('A', "'done', ")}, 'up', ${updated('B', "'done', R to S2, ")}, 'up'`],
-  ['drains the NLB member that a node really runs', guests('low', farm), { owners: swapped, guests: { nlb: ['S1', 'S2'] } }, `${updated('A', "'done', NLB off in S2, ")}, 'done', NLB on in S2, 'up', ${updated('B', "'done', NLB off in S1, ")}, 'done', NLB on in S1, 'up'`],
-  ['fails over a primary that the last night has left on another member', local, { guests: { roles: [{ name: 'Db', owner: 'S1' }], unclustered: [{ name: 'S1', node: 'A' }, { name: 'S2', node: 'B' }] } }, `'accept', ${updated('A', `'accept', ${failedOver}Db to S2, `)}, 'done', 'up', ${updated('B', `'accept', ${failedOver}Db to S1, `)}, 'done', 'up', 'synchronized'`],
-  ['finds members outside the cluster on other nodes', local, { answers: ['accept', 'skip'], guests: { roles: [{ name: 'Db', owner: 'S1' }], unclustered: [{ name: 'S1', node: 'B' }, { name: 'S2', node: 'A' }] } }, `'accept', 'skip', ${updated('B', `'accept', ${failedOver}Db to S2, `)}, 'done', 'up', 'synchronized'`],
-  ['asks for members that it cannot find', local, { fails: 'Get-VM', answers: ['accept', 'skip', 'drain', 'accept', 'synchronized', 'here', 'elsewhere'], guests: { roles: [{ name: 'Db', owner: 'S1' }] } }, `'accept', 'skip', ${updated('B', "'accept', 'synchronized', 'here', 'elsewhere', 'done', Db to S2, ")}, 'done', 'up', 'synchronized'`],
-  ['drains an NLB member that it stops on another node', `${full}group S2 { owner = B  priority = high  virtual_machine S2 { memory = 1GB } }\nnlb_cluster Web { members = [Low, S2] }`, { answers: ['accept', 'drain', 'done', 'stop'], guests: { nlb: ['Low', 'S2'] } }, "'accept', 'drain', 'done', NLB off in Low, guest Low off, offline Low, drain A, 'stop'", notTold],
+  ['moves a role off the member that a drain saves', guests('low', guestService), { answers: ['begin', 'done', 'done', 'updated', 'up', 'skip'], guests: { roles: [{ name: 'R', owner: 'S1' }] } }, `${updated('A', "'done', R to S2, 'done', ")}, 'up', 'skip'`],
+  ['drains the NLB member of each node', guests('low', farm), { guests: { nlb: ['S1', 'S2'] } }, `${drainedNlb('A', 'S1')}, ${drainedNlb('B', 'S2')}`],
+  ['fails a primary over in guests outside the cluster', local, { answers: ['accept', 'skip'], guests: { roles: [{ name: 'Db', owner: 'S2' }], unclustered: [{ name: 'S1', node: 'A' }, { name: 'S2', node: 'B' }] } }, `'accept', 'skip', ${updated('B', "'synchronized', 'accept', 'done', Db to S1, 'done', ")}, 'done', 'up', 'synchronized'`],
   ['leaves members alone that move live', guests('medium', `${guestService}\n${farm}`), { owners: swapped, guests: { roles: [{ name: 'R', owner: 'S2' }], nlb: ['S1', 'S2'] } }, `${updated('A')}, ${updated('B')}`],
-  ['finds a member whose priority has become low', guests('medium', guestService), { low: ['S1'], guests: { roles: [{ name: 'R', owner: 'S1' }] } }, `${updated('A', "'done', R to S2, ")}, 'up', ${updated('B')}`],
-  ['drains no node that has all members', guests('low', farm), { owners: { S2: 'A' }, answers: ['drain', 'check', 'stop'], guests: { nlb: ['S1', 'S2'] } }, "'drain', 'check', 'stop'", notTold],
-  ['continues when one of them has moved', guests('low', farm), { owners: { S2: 'A' }, answers: onlyA('check', 'done', 'updated', 'done', 'up'), guests: { nlb: ['S1', 'S2'], move: { answer: 'check', group: 'S1', to: 'B' } } }, `${updated('A', "'check', 'done', NLB off in S2, ")}, 'done', NLB on in S2, 'up', 'skip'`],
-  ['sees a member that arrives during the steps', guests('low', farm), { answers: ['drain', 'done', 'stop'], guests: { nlb: ['S1', 'S2'], move: { answer: 'done', group: 'S2', to: 'A' } } }, "'drain', 'done', NLB off in S1, 'stop'", notTold],
-  ['asks for every NLB member after an interrupted run', guests('low', farm), { states: { A: 'Paused' }, answers: ['resume', 'done', 'done', 'up', 'skip'] }, "'resume', resume A Immediate, 'done', 'done', 'up', 'skip'"],
-  ['moves a member back after a resume without failback', lateWitness, { owners: swapped, stuck: ['P'], answers: ['accept', 'drain', 'accept', 'done', 'updated', 'done', 'done', 'done', 'up', 'stop'], guests: { unclustered: [{ name: 'FS', node: 'A' }] } }, `'accept', ${updated('A', "'accept', 'done', ", 'NoFailback')}, 'done', 'done', 'done', 'up', 'stop'`, notTold],
-  ['says that an asynchronous replica cannot take over', guests('low', guestDatabases.replace('replica S2', '$& { mode = asynchronous }')), { answers: ['drain', 'synchronized', 'accept', 'stop'] }, "'drain', 'synchronized', 'accept', drain A, 'stop'", notTold],
-  ['prepares a member that 2008 R2 has not moved live', guests('medium', guestService).replace('2022', '2008R2').replaceAll('"account"', '"//F/W"'), { owners: swapped, answers: ['drain', 'done', 'stop'], guests: { roles: [{ name: 'R', owner: 'S2' }] } }, "'drain', 'done', R to S1, stop A, 'stop'", notTold],
+  ['drains no node that has another member than planned', guests('low', guestService), { owners: swapped, answers: ['begin', 'check', 'stop'] }, "'begin', 'check', 'stop'", notTold],
+  ['drains no node that has all members', guests('low', farm), { owners: { S2: 'A' }, answers: ['begin', 'check', 'stop'], guests: { nlb: ['S1', 'S2'] } }, "'begin', 'check', 'stop'", notTold],
+  ['continues when one of them has moved', guests('low', farm), { owners: { S2: 'A' }, answers: ['begin', 'check'], stopsAt: 'Begin with node B', guests: { nlb: ['S1', 'S2'], move: { answer: 'check', group: 'S2', to: 'B' } } }, `${drainedNlb('A', 'S1').replace("'begin', ", "$&'check', ")}, 'stop'`, notTold],
+  ['starts NLB after an interrupted run', guests('low', farm), { states: { A: 'Paused' }, answers: ['resume', 'done', 'up', 'skip'] }, "'resume', resume A Immediate, 'done', NLB on in S1, 'up', 'skip'"],
 
   ['waits for the repair of a pool', pool, { storage: 'pool' }, repaired],
   ['waits for a pool that is not designed', plain, { storage: 'pool' }, repaired],
   ['does not continue without the repair', pool, { storage: 'pool', neverRepaired: true }, updated('A'), 'It waits without end.'],
-  ['drains nothing while a volume is degraded', pool, { storage: 'pool', outdated: 5 }, "'drain'", 'The volume Volume is not healthy.'],
-  ['stops if it sees no volumes', pool, {}, "'drain'", 'The volumes of the pool were not found.'],
+  ['drains nothing while a volume is degraded', pool, { storage: 'pool', outdated: 5 }, "'begin'", 'The volume Volume is not healthy.'],
+  ['stops if it sees no volumes', pool, {}, "'begin'", 'The volumes of the pool were not found.'],
   ...['2016', '2019'].map((version) => [`uses storage maintenance mode in ${version}`, pool.replace('2022', version), { storage: 'pool' }, `${drivesOff('A')}, ${drivesOff('B')}`] as const),
-  ['stops if that mode fails', pool.replace('2022', '2019'), { storage: 'pool', fails: 'Enable-StorageMaintenanceMode' }, "'drain', drain A", 'The cmdlet fails.'],
+  ['stops if that mode fails', pool.replace('2022', '2019'), { storage: 'pool', fails: 'Enable-StorageMaintenanceMode' }, "'begin', drain A", 'The cmdlet fails.'],
   ['waits for Storage Replica, and moves nothing to an outdated copy', stretched, { storage: 'replica' }, repaired.replaceAll('Immediate', 'NoFailback')],
   ['waits for Storage Replica that is not designed', plain, { storage: 'replica' }, repaired],
-  ['stops if a designed replica is missing', stretched, {}, "'drain'", 'replicates fewer volumes than the 1 of the design'],
-  ['stops at an error of Get-SRGroup', plain, { storage: 'replica', fails: 'Get-SRGroup' }, "'drain'", 'The cmdlet fails.'],
+  ['stops if a designed replica is missing', stretched, {}, "'begin'", 'replicates fewer volumes than the 1 of the design'],
+  ['stops at an error of Get-SRGroup', plain, { storage: 'replica', fails: 'Get-SRGroup' }, "'begin'", 'The cmdlet fails.'],
 
-  ['does nothing unless an outage is accepted', full, { answers: ['drain', 'drain', 'drain'] }, "'drain', 'drain', 'drain'", notTold],
-  ['stops other roles for a drain', full, { answers: ['accept', 'skip'] }, `'accept', 'skip', ${updated('A', 'guest Low off, offline Low, ')}, online Low`],
-  ['moves live what gives a drain its memory, and back', smallDesign(3, splitMemory), { answers: ['drain', 'updated', 'stop'] }, `${updated('H1', 'move V3 to H3, move V1 to H2, ')}, move V1 to H1, move V3 to H2, 'stop'`, notTold],
+  ['does nothing unless an outage is accepted', full, { answers: ['begin', 'begin', 'begin'] }, "'begin', 'begin', 'begin'", notTold],
+  ['stops other roles for a drain', full, { answers: ['accept', 'skip'] }, `'accept', 'skip', ${updated('A', 'guest Low off, offline Low, ')}, online Low, 'up'`],
+  ['moves live what gives a drain its memory, and back', smallDesign(3, splitMemory), { answers: ['begin', 'updated', 'stop'] }, `${updated('H1', 'move V2 to H3, move V1 to H2, ')}, move V1 to H1, move V2 to H2, 'stop'`, notTold],
   ['moves nothing that is there already', smallDesign(3, splitMemory), { states: { H1: 'Paused' }, answers: ['resume', 'stop'] }, "'resume', resume H1 Immediate, 'stop'", notTold],
-  ['moves virtual machines itself in 2008 R2', machine.replace('2022', '2008R2').replace('"account"', '"\\\\F\\W"'), {}, "'drain', move VM to B, stop A, 'updated', start A, move VM to A, 'drain', stop B, 'updated', start B"],
+  ['moves virtual machines itself in 2008 R2', machine.replace('2022', '2008R2').replace('"account"', '"\\\\F\\W"'), {}, "'begin', move VM to B, stop A, 'updated', start A, move VM to A, 'begin', stop B, 'updated', start B"],
 ];
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-checklist-'));
@@ -173,18 +162,13 @@ describe.runIf(isInstalled)('a maintenance checklist', () => {
 
   it('names the statement and the replica for a failover', () => {
     expect(resultOf('updates the primary last, after a failover').shown).toContain(
-      'Run this in SQL Server on B: ALTER AVAILABILITY GROUP [Sales] FAILOVER;',
+      'Run this in SQL Server on B:\n    ALTER AVAILABILITY GROUP [Sales] FAILOVER;',
     );
-  });
-
-  it('moves back the member that the drain has really moved', () => {
-    const { shown } = resultOf('moves a member back after a resume without failback');
-    expect(shown.match(/has moved \w+ off A/g)).toEqual(['has moved S2 off A']);
   });
 
   it('says how to get a synchronous partner, and not to take the primary offline', () => {
     const { shown } = resultOf('fails over without a synchronous partner in the design');
-    expect(shown).toMatch(/^No synchronous replica can take over Sales,.* synchronous first\./);
+    expect(shown).toMatch(/No synchronous replica can take over Sales, so first make one synchronous/);
     expect(shown).toContain("[Sales] MODIFY REPLICA ON 'instance' WITH (AVAILABILITY_MODE = SYNCHRONOUS_COMMIT);");
     expect(shown).not.toContain('offline');
   });
@@ -214,7 +198,7 @@ describe.runIf(isInstalled)('a maintenance checklist', () => {
         input,
       });
       expect(stdout).toContain('The checklist has stopped');
-      expect(stripVTControlCharacters(stdout)).toMatch(/log: \[\], shown: Next is A\.[^\n]*\s*$/);
+      expect(stripVTControlCharacters(stdout)).toMatch(/log: \[\], shown: [^]*Begin with node A[^\n]*\s*$/);
     },
     120_000,
   );

@@ -200,7 +200,7 @@ application Archive { needs = Old }`);
   it('lead a maintenance plan', () => {
     const cluster = clusterOf(withLab.replace('priority = high', 'priority = low'));
     const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));
-    expect(layOut(maintenanceText(cluster, plan))).toMatch(
+    expect(layOut(maintenanceText(cluster, { plan, questions: [] }))).toMatch(
       /\nRecords is interrupted twice for .+\.\nTests keeps running\.\n\n.*\n +Records +22:/,
     );
   });

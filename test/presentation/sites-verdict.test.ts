@@ -195,8 +195,8 @@ describe('what a verdict leaves out', () => {
   it('is named in a maintenance plan', () => {
     const cluster = clusterOf(wide(''));
     const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 60_000 }));
-    expect(layOut(maintenanceText(cluster, plan))).toContain(
-      'Failures of sites and links are left out: while a node is off',
+    expect(layOut(maintenanceText(cluster, { plan, questions: [] }))).toContain(
+      'Only nodes are tried as a second failure.',
     );
   });
 

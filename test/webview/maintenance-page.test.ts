@@ -89,7 +89,10 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
     await answer(page, north, rooms);
     await expect
       .poll(() => page.locator('.work-steps b').allInnerTexts())
-      .toEqual(['Shut down NAS and DC1, then SW1, and turn off site North', 'Turn on site North']);
+      .toEqual([
+        'Shut down NAS and DC1, then SW1, and turn off site North.',
+        'Turn on site North: SW1, then NAS and DC1, then N1 and N2.',
+      ]);
     await screenshot(page, `maintenance-site-${theme}`);
     await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });

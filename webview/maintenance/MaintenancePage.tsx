@@ -47,17 +47,21 @@ function Plan(props: PlanProps): VNode {
         <Button title="Add the plan to the design as a scenario" onClick={() => act('addScenario')}>
           Add Scenario
         </Button>
-        <Button title="Save the commands as a PowerShell checklist" onClick={() => act('saveChecklist')}>
+        <Button
+          title="Save the steps with their checks and commands, to print them"
+          onClick={() => act('saveChecklist')}
+        >
           Save Checklist…
         </Button>
       </div>
       <TimeLine key={plan.element} timeLine={plan.timeLine} />
       {plan.unaffected !== '' && <p class="quiet">{plan.unaffected}</p>}
-      {applications.length + roles.length > 0 && (
-        <p>
+      <p class="plan-links">
+        {applications.length + roles.length > 0 && (
           <LinkButton onClick={() => act('copyAnnouncement')}>Copy Announcement</LinkButton>
-        </p>
-      )}
+        )}
+        <LinkButton onClick={() => act('saveScript')}>Save PowerShell Script…</LinkButton>
+      </p>
       {plan.obstacles !== null && <p>{plan.obstacles}</p>}
       {plan.advice !== null && <p>{plan.advice}</p>}
       {plan.movesFirst && (

@@ -1,7 +1,7 @@
 /** The instructions of a maintenance plan. In the patch night they are folded, and the order of the nodes can be changed. */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { MaintenanceStepView, MaintenanceView } from '../../src/protocol/maintenance';
+import type { MaintenanceStepView, MaintenanceView, StepLine } from '../../src/protocol/maintenance';
 import type { FromPlanPage, PlanAction, PlanValues } from '../../src/protocol/planning';
 import { formatNumber } from '../../src/util/text';
 import { IconButton, LinkButton } from '../shared/controls';
@@ -20,22 +20,28 @@ interface StepsProps {
 /** Nodes that a long plan shows at first. */
 const maxSteps = 16;
 
-function Instructions({ step: { instructions, risk } }: { readonly step: MaintenanceStepView }): VNode {
+function Lines({ lines }: { readonly lines: readonly StepLine[] }): VNode {
+  return (
+    <ol class="work-steps">
+      {lines.map(({ kind, time, day, text, reason }, index) => (
+        <li key={index} class={`line-${kind}`}>
+          <span class="quiet">
+            {time} {day !== '' && <small>{day}</small>}
+          </span>
+          <div>
+            {kind === 'work' ? <b>{text}</b> : text}
+            {reason !== '' && <p class="quiet">{reason}</p>}
+          </div>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function Instructions({ step: { lines, risk } }: { readonly step: MaintenanceStepView }): VNode {
   return (
     <>
-      <ol class="work-steps">
-        {instructions.map(({ time, day, text, reason, isWork }, index) => (
-          <li key={index}>
-            <span class="quiet">
-              {time} {day !== '' && <small>{day}</small>}
-            </span>
-            <div>
-              {isWork ? <b>{text}</b> : text}
-              {reason !== '' && <p class="quiet">{reason}</p>}
-            </div>
-          </li>
-        ))}
-      </ol>
+      <Lines lines={lines} />
       {risk !== null && (
         <p class="risk">
           <Icon name="warning" />
@@ -116,6 +122,7 @@ function PatchNight(props: StepsProps): VNode {
           <LinkButton onClick={() => act('setOrder', { texts: [] })}>Use the Suggested Order</LinkButton>
         </p>
       )}
+      <Lines lines={plan.preparations} />
       <ol class="steps">
         {(isWhole ? plan.steps : plan.steps.slice(0, maxSteps)).map((step, index) => (
           <NodeStep key={step.host} step={step} index={index} order={order} reorder={reorder} act={act} />
@@ -134,11 +141,12 @@ function PatchNight(props: StepsProps): VNode {
 }
 
 export function Steps(props: StepsProps): VNode {
-  const { element, steps } = props.plan;
+  const { element, preparations, steps } = props.plan;
   if (element === null) return <PatchNight {...props} />;
   return (
     <section class="element-steps" aria-label="Steps">
       <h3>Steps</h3>
+      <Lines lines={preparations} />
       {steps.map((step) => (
         <Instructions key={step.host} step={step} />
       ))}

@@ -100,6 +100,7 @@ const needsValidFields: Readonly<Record<PlanAction, boolean>> = {
   raisePriority: true,
   addScenario: true,
   saveChecklist: true,
+  saveScript: true,
   copyAnnouncement: true,
   showNetwork: true,
   addTiers: true,

@@ -31,7 +31,7 @@ export interface Failures {
   readonly missed?: readonly SomeResults[];
   /** Set if capacity can size for the failures of the answer. */
   readonly sizing?: SizingChoices;
-  /** A drain lacks memory that live moves before it would free. */
+  /** A drain lacks memory that live moves before it may free. */
   readonly movesHelp?: boolean;
   /** Why drains have left services behind. */
   readonly refusals?: readonly Loss[];

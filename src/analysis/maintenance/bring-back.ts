@@ -1,25 +1,18 @@
 /** Undoes the measures of a step in reverse order, and waits until everything is back. */
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
-import type { ClusterNode, Group, GuestCluster } from '../../model/elements';
+import type { ClusterNode, Group } from '../../model/elements';
 import { hasAvailabilityGroup } from '../../model/replicas';
 import type { ClusterState } from '../../run/state';
 import type { TraceEvent } from '../../run/trace';
 import { lacksDomainAt, targetsStoppedAfterMoves } from './domain';
 import { rolesToMoveBack } from './free-memory';
+import { withWitnessSteps } from './guest-steps';
 import { leavingNodes, type Measures } from './measures';
+import { performWithRelief } from './member-relief';
 import { hasLeft, machineNames, movesOf, preemptedIn, tryMove } from './moves';
 import { performMoves, tryAnyMove } from './role-moves';
-import {
-  actionsSince,
-  eventsSince,
-  isMachineOnline,
-  ownerOf,
-  perform,
-  repeaterOf,
-  roundUp,
-  type PlanRun,
-} from './plan-run';
+import { actionsSince, eventsSince, isMachineOnline, ownerOf, perform, roundUp, type PlanRun } from './plan-run';
 import { restoreQuorum, switchBack } from './quorum-and-replicas';
 import type { DrainedHost, GroupMove, HostUpdate } from './step';
 import { divideStarts, startInOrder } from './stop-and-start';
@@ -67,10 +60,11 @@ function moveFailedBack(run: PlanRun, failed: readonly (readonly [Group, Cluster
     .map(([group, home]) => ({ group: group.name, to: home.name }));
 }
 
-/** Returns the groups that return by hand. After a plain drain, these are only those that have left by hand. */
+/** Returns the groups that return by hand. If the plan only drains, these are only those that have left by hand. */
 function groupsToMoveBack({ homes, movedFirst, memoryMoves, measures }: DrainedHost): readonly Group[] {
   const all = [...homes.keys()];
-  if (measures.isPlainDrain) return all.filter(({ name }) => movedFirst.some(({ group }) => group === name));
+  if (!measures.kinds.has('manual_moves'))
+    return all.filter(({ name }) => movedFirst.some(({ group }) => group === name));
   return all.filter((group) => !hasAvailabilityGroup(group) && !memoryMoves.some((move) => move.group === group));
 }
 
@@ -83,7 +77,7 @@ function moveBack(cluster: Cluster, run: PlanRun, departure: DrainedHost): HostU
     const hasMovedLive = machineNames([group]).some((name) => movedLive.has(name));
     if (!home || !hasLeft(run.state, group, [home])) continue;
     if (hasMovedLive) tryMove(run, group, ['live'], home);
-    else tryAnyMove(cluster, run, group, home);
+    else tryAnyMove(cluster, run, departure.measures, group, home);
   }
   return performMoves(
     cluster,
@@ -145,34 +139,24 @@ function fateOfStuck(cluster: Cluster, run: PlanRun, departure: DrainedHost) {
   };
 }
 
-/**
- * Starts an element after the work, and waits until the groups are back and all data is up to date.
- * `guests`: the guest clusters for whose witness the failback waits.
- */
-function bringBack(
-  cluster: Cluster,
-  run: PlanRun,
-  departure: DrainedHost,
-  work_ms: number,
-  guests: readonly GuestCluster[],
-): HostUpdate {
-  const { stopped, homes: _homes, ...drained } = departure;
+/** Starts an element after the work, and waits until the groups are back and all data is up to date. */
+function undoMeasures(cluster: Cluster, run: PlanRun, departure: DrainedHost, work_ms: number): HostUpdate {
+  const { stopped: _stopped, homes: _homes, ...drained } = departure;
   const { from_ms, drained_ms, measures } = drained;
   const started_ms = drained_ms + timeOff(measures, work_ms);
   run.runUntil(started_ms - 1);
   const { leaving, starting, rolesAtShutdown, off, failed } = fateOfStuck(cluster, run, departure);
 
   const boot = switchOn(cluster, run, measures, started_ms);
-  const { resumed_ms, noFailback } = startAndResume(cluster, run, departure, boot, guests);
+  const { resumed_ms, noFailback } = startAndResume(cluster, run, departure, boot);
   // Neither the roles nor the witness wait until a storage is repaired.
-  const isPlain = measures.isPlainDrain && stopped.length === 0;
-  run.wait(isPlain ? undefined : () => !run.areGroupsChanging());
+  run.wait(() => haveJoined(cluster, run, measures) && !run.areGroupsChanging());
   const { laterStarts, moves } = restoreDomain(cluster, run, departure);
   const movesBack = moveBack(cluster, run, departure);
   switchBack(run, measures.switchovers);
   const offlineMoves = [...moves, ...moveFailedBack(run, failed), ...startInOrder(cluster, run, measures, laterStarts)];
   // A node can need a domain controller that has only just started.
-  if (!isPlain) run.waitForRetries(() => haveJoined(cluster, run, measures));
+  run.waitForRetries(() => haveJoined(cluster, run, measures));
   pauseAgain(run, measures);
   restoreQuorum(run, measures);
   const undone_ms = Math.max(resumed_ms, roundUp(run.now_ms));
@@ -183,7 +167,7 @@ function bringBack(
 
   const to_ms = Math.max(resumed_ms, roundUp(run.now_ms));
   const hasCaughtUp = eventsSince(run, undone_ms).some(isAboutCopies);
-  const returned_ms = !measures.isPlainDrain && hasCaughtUp ? undone_ms : timeBeforeRepair(run, resumed_ms, to_ms);
+  const returned_ms = hasCaughtUp ? undone_ms : timeBeforeRepair(run, resumed_ms, to_ms);
   const events = eventsSince(run, from_ms);
   const atShutdown = leaving.map((move) =>
     starting.includes(move) ? { ...move, ms: firstOutage(events, move.machine) } : move,
@@ -206,35 +190,20 @@ function bringBack(
   };
 }
 
-function countOpenOutages(run: PlanRun): number {
-  return run.resultAt(run.now_ms).outages.filter(({ to_ms }) => to_ms === null).length;
-}
-
-/**
- * Like `bringBack`. If the cluster refuses a failback after the work, or one leaves a service down, the roles are moved back by hand
- * instead. Returns the run that is continued.
- */
-export function bringBackSafely(
-  cluster: Cluster,
-  run: PlanRun,
-  departure: DrainedHost,
-  work_ms: number,
-  guests: readonly GuestCluster[],
-): { readonly run: PlanRun; readonly update: HostUpdate } {
-  const { measures } = departure;
-  const repeat = measures.isPlainDrain ? undefined : repeaterOf(cluster, run);
-  const update = bringBack(cluster, run, departure, work_ms, guests);
-  if (!repeat) return { run, update };
-  const isRefused = eventsSince(run, update.resumed_ms).some(({ code }) => code === 'refused');
-  const down = countOpenOutages(run);
-  if (!isRefused && down === 0) return { run, update };
-  const again = repeat();
-  const byHand = bringBack(
-    cluster,
-    again,
-    { ...departure, measures: { ...measures, usesFailback: false } },
-    work_ms,
-    guests,
-  );
-  return isRefused || countOpenOutages(again) < down ? { run: again, update: byHand } : { run, update };
+/** Undoes the measures, and ends with the steps for guests. */
+export function bringBack(cluster: Cluster, run: PlanRun, departure: DrainedHost, work_ms: number): HostUpdate {
+  const update = undoMeasures(cluster, run, departure, work_ms);
+  const planned = withWitnessSteps(cluster, run, update);
+  const after = planned.after.flatMap((step) => performWithRelief(cluster, run, update.measures.guests, step));
+  const guestSteps = { ...planned, after };
+  if (after.length === 0) return { ...update, guestSteps };
+  const to_ms = Math.max(update.to_ms, roundUp(run.now_ms));
+  const hasRepair = update.returned_ms < update.to_ms;
+  return {
+    ...update,
+    guestSteps,
+    actions: actionsSince(run, update.from_ms),
+    to_ms,
+    returned_ms: hasRepair ? update.returned_ms : to_ms,
+  };
 }

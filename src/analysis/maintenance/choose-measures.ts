@@ -1,33 +1,29 @@
-/** Adds measures until an element can be switched off without harm. Only runs say whether they are enough. */
+/** Completes a choice of the search with the measures that follow from it, and takes the element out of service. */
 import type { Cluster } from '../../model/cluster';
+import type { Group } from '../../model/elements';
 import { guestOf, membersOf } from '../../model/guest-clusters';
 import { machinesOf } from '../../model/owners';
 import { canContinueOn } from '../../model/processors';
 import { hasDevices } from '../../model/ties';
-import { largestFirstBy } from '../../util/arrays';
 import { servicesOf } from '../failures/services';
-import { placementSnapshot, type PlacementSnapshot } from '../placement/snapshot';
-import { withQuorum, withQuorumToStart } from './choose-quorum';
-import { nodesToTry } from './lost-connections';
+import type { Choice, ElementWork } from './choice';
+import { withQuorum } from './choose-quorum';
 import { basicMeasures, isDownFor, type Measures, type Stop } from './measures';
-import { withBestClaims } from './memory-claims';
-import { planMemory, type Claims, type MemoryPlan } from './memory-plan';
-import { repeaterOf, type PlanRun } from './plan-run';
+import { planMemory, type MemoryPlan } from './memory-plan';
+import type { PlanRun } from './plan-run';
 import type { DrainedHost } from './step';
 import { controllerTargets, stopTargetOf, targetsNeededBy } from './stop-order';
 import { switchoversFor } from './switchovers';
-import { proberOf, targetsOf, tryMeasures, type Prober, type MeasuresResult } from './try-measures';
-import { arraysThatHandOver, equipmentOf, nodesIn, type WorkElement } from './work-element';
+import { takeDown } from './take-down';
+import { proberOf, targetsOf, tryMeasures, type Prober } from './try-measures';
+import { arraysThatHandOver, equipmentOf, nodesIn } from './work-element';
 
-/** What a run leaves unsolved, the gravest first. */
-function harmOf({ measures, losesData, down, lostNodes, interruptions }: MeasuresResult): readonly number[] {
-  return [Number(losesData), Number(measures.stopsCluster), down.length, lostNodes.length, interruptions];
-}
-
-/** Without any node, everything stops. */
-function measuresWithoutNodes(cluster: Cluster, basic: Measures): Measures {
-  const targets = new Set(servicesOf(cluster).flatMap((service) => targetsOf(cluster, service)));
-  return { ...basic, stopsCluster: true, stops: [...targets].map((target) => ({ target, why: 'cluster_stops' })) };
+/** A run in which the element is off. */
+export interface ChosenDeparture {
+  readonly run: PlanRun;
+  readonly drained: DrainedHost;
+  /** The roles that had a planned target, but were left behind or restarted needlessly. */
+  readonly misplaced: readonly Group[];
 }
 
 /** A guest cluster that loses several members at once can keep quorum if they are shut down. Its roles wait for the next attempt. */
@@ -41,27 +37,23 @@ function stopsToTryFirst(cluster: Cluster, down: readonly Stop[]): readonly Stop
   });
 }
 
-/** Returns the nodes, the quorum, the switchovers and the stops that the work needs whatever memory the nodes have. */
-function measuresBesideMemory(cluster: Cluster, run: PlanRun, element: WorkElement, work_ms: number): Measures {
-  const own = nodesIn(cluster, element);
-  const basic = {
-    ...basicMeasures(element, own, equipmentOf(cluster, element)),
-    handOvers: arraysThatHandOver(cluster, element),
-  };
-  const others = cluster.nodes.all.filter((node) => node.values.state !== 'down' && !own.includes(node));
-  const probe = proberOf(cluster, run, work_ms);
-  if (others.length === 0) return withQuorumToStart(cluster, probe, measuresWithoutNodes(cluster, basic));
-  const tryWith = (more: Measures['nodes']): MeasuresResult => {
-    const measures = { ...basic, nodes: [...basic.nodes, ...more] };
-    return withQuorum(cluster, probe, { ...measures, switchovers: switchoversFor(cluster, run.state, measures) });
-  };
-  let best = tryWith([]);
-  for (const more of nodesToTry(cluster, element, others, best.lostNodes)) {
-    if (harmOf(best).every((figure) => figure === 0)) break;
-    const tried = tryWith(more);
-    if (largestFirstBy(harmOf)(best, tried) < 0) best = tried;
+/** Adds the quorum, the switchovers and the stops that the work needs whatever memory the nodes have. */
+function withPrevention(work: ElementWork, basic: Measures): Measures {
+  const { cluster } = work.simulator;
+  const isAnyNodeLeft = cluster.nodes.all.some(
+    (node) => node.values.state !== 'down' && !basic.nodes.some((leaving) => leaving.node === node),
+  );
+  if (!isAnyNodeLeft) {
+    const targets = new Set(servicesOf(cluster).flatMap((service) => targetsOf(cluster, service)));
+    return { ...basic, stopsCluster: true, stops: [...targets].map((target) => ({ target, why: 'cluster_stops' })) };
   }
-  return withQuorumToStart(cluster, probe, { ...best.measures, stops: stopsToTryFirst(cluster, best.down) });
+  const { state } = work.before();
+  const switchovers = switchoversFor(cluster, state, basic);
+  const { measures, down } = withQuorum(cluster, proberOf(cluster, state, work.work_ms), {
+    ...basic,
+    switchovers,
+  });
+  return { ...measures, stops: stopsToTryFirst(cluster, down) };
 }
 
 /** Returns the stops for whose lack others are down. They stay, although the memory of these others would let them run. */
@@ -72,71 +64,76 @@ function providersAmong(cluster: Cluster, stops: readonly Stop[], down: readonly
   return stops.filter(({ target }) => providers.has(target));
 }
 
-/** Returns a run in which members that are only cut off from clients keep running, if their votes save their guest cluster. */
-function withVotingMembers(
-  cluster: Cluster,
-  probe: Prober,
-  { measures, down }: MeasuresResult,
-): MeasuresResult | undefined {
-  const needed = down
-    .filter((stop) => isDownFor(stop, 'guest_quorum'))
-    .flatMap(({ target }) => targetsNeededBy(cluster, target));
-  const members = measures.stops.filter((stop) => isDownFor(stop, 'cut_off') && needed.includes(stop.target));
-  if (members.length === 0) return undefined;
-  const tried = probe({ ...measures, stops: measures.stops.filter((stop) => !members.includes(stop)) });
-  const isMember = ({ target }: Stop): boolean => members.some((member) => member.target === target);
-  return tried.down.every(isMember) ? tried : undefined;
+function misplacedIn({ moves: made, stuck }: DrainedHost, { moves }: MemoryPlan): readonly Group[] {
+  const restarted = made.filter(({ mode }) => mode === 'restarted').map(({ machine }) => machine);
+  return moves
+    .filter(({ group, from, to }) => {
+      const machines = machinesOf(group);
+      const couldContinue = !machines.some(hasDevices) && canContinueOn(machines, from, to);
+      return machines.some(({ name }) => stuck.includes(name) || (couldContinue && restarted.includes(name)));
+    })
+    .map(({ group }) => group);
 }
 
-/** Checks whether a virtual machine was restarted on other processors, although it could keep running on its planned target. */
-function hasRestartedNeedlessly(drained: DrainedHost, { moves }: MemoryPlan): boolean {
-  const restarted = drained.moves.filter(({ mode }) => mode === 'restarted');
-  return moves.some(({ group, from, to }) => {
-    const machines = machinesOf(group);
-    const isRestarted = restarted.some(({ machine }) => machines.some(({ name }) => name === machine));
-    return isRestarted && !machines.some(hasDevices) && canContinueOn(machines, from, to);
-  });
+const noMemoryPlan: MemoryPlan = { stops: [], moves: [] };
+
+/** Adds the stops and the moves for memory that a choice asks for. A role of a remaining node only moves for a named one. */
+function withMemory({ namedMoves, claims }: Choice, needed: Measures, memory: MemoryPlan): Measures {
+  const isLeaving = ({ from }: MemoryPlan['moves'][number]): boolean => needed.nodes.some(({ node }) => node === from);
+  return {
+    ...needed,
+    stops: [...needed.stops, ...(claims ? memory.stops : [])],
+    moves: namedMoves ? memory.moves.filter((move) => namedMoves.has(move.group) || !isLeaving(move)) : [],
+  };
 }
 
-/** How often the measures are tried. Each attempt takes care of what the last one left down. */
+/** How often the measures are tried. Each attempt also stops what the last one left down. */
 const maxAttempts = 6;
 
-/** Adds the stops and moves that the memory of the remaining nodes requires, and stops what is down as a result. */
-function withMemory(snapshot: PlacementSnapshot, probe: Prober, beside: Measures, claims: Claims): MeasuresResult {
-  const { cluster } = snapshot;
-  let needed = beside;
-  let namesTargets = false;
+function takeDownWithStops(work: ElementWork, choice: Choice, first: Measures): ChosenDeparture {
+  const { cluster } = work.simulator;
+  const probe: Prober = (measures) => tryMeasures(cluster, work.newRun(), measures, work.work_ms);
+  const mayStop = ({ target }: Stop): boolean => !choice.leftRunning.includes(target);
+  const misplaced = new Set<Group>();
+  let needed = { ...first, stops: first.stops.filter(mayStop) };
   for (let attempt = 1; ; attempt += 1) {
-    const memory = needed.stopsCluster ? { stops: [], moves: [] } : planMemory(snapshot, needed, claims);
-    const measures = { ...needed, stops: [...needed.stops, ...memory.stops], moves: namesTargets ? memory.moves : [] };
+    const memory = needed.stopsCluster ? noMemoryPlan : planMemory(work.before().snapshot, needed, choice.claims);
     // What is stopped for its memory can have the witness.
-    const tried = withQuorum(cluster, probe, measures);
-    const { drained, down } = tried;
-    // A drain selects its targets one by one, and can waste the memory that a later role needs.
-    const triesTargets: boolean =
-      !namesTargets && (drained.stuck.length > 0 || hasRestartedNeedlessly(drained, memory));
-    if (attempt === maxAttempts || (down.length === 0 && !triesTargets)) return tried;
-    const voting = triesTargets ? undefined : withVotingMembers(cluster, probe, tried);
-    if (voting) return voting;
-    if (triesTargets) namesTargets = true;
-    else {
-      const stops = [...providersAmong(cluster, memory.stops, down), ...stopsToTryFirst(cluster, down)];
-      needed = { ...needed, stops: [...needed.stops, ...stops] };
-    }
+    const { run, drained, down: all } = withQuorum(cluster, probe, withMemory(choice, needed, memory));
+    for (const group of misplacedIn(drained, memory)) misplaced.add(group);
+    const down = all.filter(mayStop);
+    if (down.length === 0 || attempt === maxAttempts) return { run, drained, misplaced: [...misplaced] };
+    const stops = [...providersAmong(cluster, memory.stops, down), ...stopsToTryFirst(cluster, down)];
+    needed = { ...needed, stops: [...needed.stops, ...stops] };
   }
 }
 
-/** Takes an element out of service with the measures that it needs. Returns the run that is continued. */
-export function takeDownWithMeasures(
-  cluster: Cluster,
-  first: PlanRun,
-  element: WorkElement,
-  work_ms: number,
-): { readonly run: PlanRun; readonly drained: DrainedHost } {
-  const repeat = repeaterOf(cluster, first);
-  const snapshot = placementSnapshot(cluster, first.state);
-  const beside = measuresBesideMemory(cluster, first, element, work_ms);
-  const unused = [first];
-  const tryOnRun: Prober = (measures) => tryMeasures(cluster, unused.pop() ?? repeat(), measures, work_ms);
-  return withBestClaims(cluster, beside, (claims) => withMemory(snapshot, tryOnRun, beside, claims));
+/** What cannot move stops with its node. The memory is only planned if the choice needs that, or if the drain lacks some. */
+function takeDownWithoutStops(work: ElementWork, choice: Choice, needed: Measures): ChosenDeparture {
+  const plan = (): MemoryPlan => planMemory(work.before().snapshot, needed, choice.claims);
+  const memory = (choice.claims ?? choice.namedMoves) ? plan() : undefined;
+  const run = work.newRun();
+  const drained = takeDown(work.simulator.cluster, run, withMemory(choice, needed, memory ?? noMemoryPlan));
+  const isShort = drained.lackingMemory.length > 0;
+  return { run, drained, misplaced: isShort ? misplacedIn(drained, memory ?? plan()) : [] };
+}
+
+/** Choices that only differ in other measures share their list of nodes. */
+const preventionByNodes = new WeakMap<Choice['nodes'], Measures>();
+
+export function takeDownFor(work: ElementWork, choice: Choice): ChosenDeparture {
+  const { element, kinds } = work;
+  const { cluster } = work.simulator;
+  const own = basicMeasures(element, kinds, nodesIn(cluster, element));
+  const basic = {
+    ...own,
+    nodes: [...own.nodes, ...choice.nodes],
+    handOvers: arraysThatHandOver(cluster, element),
+    equipment: equipmentOf(cluster, element),
+  };
+  const chosen = { ...choice.quorum, guests: choice.guests, usesFailback: choice.usesFailback };
+  if (!kinds.has('prevention')) return takeDownWithoutStops(work, choice, { ...basic, ...chosen, stops: choice.stops });
+  const prevented = preventionByNodes.get(choice.nodes) ?? withPrevention(work, basic);
+  preventionByNodes.set(choice.nodes, prevented);
+  return takeDownWithStops(work, choice, { ...prevented, ...chosen });
 }

@@ -3,7 +3,6 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { quorumSetup } from '../../model/quorum';
 import { leavingNodes, unchangedQuorum, type Measures, type QuorumMeasures } from './measures';
-import { startAndResume, switchOn } from './switch-on';
 import type { Prober, MeasuresResult } from './try-measures';
 
 function hasVote({ values }: ClusterNode): boolean {
@@ -26,11 +25,11 @@ function voteChoices({ nodes, version }: Cluster, measures: Measures): readonly 
   ];
 }
 
-/** Returns the measures with each change of the quorum, the smallest first. */
-function withEachChange(cluster: Cluster, measures: Measures): readonly Measures[] {
+/** Returns each change of the quorum, the smallest first. */
+export function quorumChanges(cluster: Cluster, measures: Measures): readonly QuorumMeasures[] {
   const witnessChoices = quorumSetup(cluster).witness === undefined ? [false] : [false, true];
   const [, ...changed] = voteChoices(cluster, measures).flatMap((votes) =>
-    witnessChoices.map((removesWitness) => ({ ...measures, ...votes, removesWitness })),
+    witnessChoices.map((removesWitness) => ({ ...votes, removesWitness })),
   );
   return changed;
 }
@@ -39,25 +38,9 @@ function withEachChange(cluster: Cluster, measures: Measures): readonly Measures
 export function withQuorum(cluster: Cluster, probe: Prober, measures: Measures): MeasuresResult {
   const unchanged = probe(measures);
   if (!unchanged.losesQuorum) return unchanged;
-  for (const changed of withEachChange(cluster, measures)) {
-    const tried = probe(changed);
+  for (const change of quorumChanges(cluster, measures)) {
+    const tried = probe({ ...measures, ...change });
     if (!tried.losesQuorum) return tried;
   }
   return probe({ ...measures, ...unchangedQuorum, switchovers: [], stopsCluster: true });
-}
-
-function formsAgain(cluster: Cluster, { run, drained, measures }: MeasuresResult): boolean {
-  startAndResume(cluster, run, drained, switchOn(cluster, run, measures, run.nextAction_ms), []);
-  return run.state.get('cluster', cluster.name, 'state') === 'running';
-}
-
-/** A stopped cluster cannot form with a witness that needs one of its roles. Changes the quorum if the cluster only starts with that. */
-export function withQuorumToStart(cluster: Cluster, probe: Prober, measures: Measures): Measures {
-  const changes = measures.stopsCluster ? withEachChange(cluster, measures) : [];
-  if (changes.length === 0) return measures;
-  const starts = (candidate: Measures): boolean => {
-    const tried = probe(candidate);
-    return !tried.losesQuorum && formsAgain(cluster, tried);
-  };
-  return [measures, ...changes].find(starts) ?? measures;
 }

@@ -17,7 +17,7 @@ export function targetsStoppedAfterMoves(cluster: Cluster, measures: Measures): 
   const targets = measures.stops.map(({ target }) => target);
   const stopped = controllers.filter((controller) => targets.includes(controller));
   const stopsAll = stopped.length > 0 && stopped.length === domainControllersOf(cluster).length;
-  if (!stopsAll || measures.isPlainDrain || measures.stopsCluster) return [];
+  if (!stopsAll || !measures.kinds.has('manual_moves') || measures.stopsCluster) return [];
   const sets = inStopOrder(cluster, targets);
   return sets.slice(sets.findIndex((together) => together.some((target) => controllers.includes(target)))).flat();
 }

@@ -1,36 +1,30 @@
-/** Takes the work off members of guest clusters and NLB clusters before the maintenance of their host interrupts them. */
-import { writeName } from '../../language/tokens';
+/** The steps for guest clusters and NLB clusters before the drain of a host, and when it is back. */
 import type { Cluster } from '../../model/cluster';
-import type { Group, GuestCluster, NlbCluster, VirtualMachine } from '../../model/elements';
+import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import type { TraceEvent } from '../../run/trace';
 import { distinct } from '../../util/arrays';
-import { leavingNodes } from './measures';
-import { isOn } from './moves';
-import { eventsSince, ownerOf, perform, type PlanRun } from './plan-run';
-import type { HostUpdate } from './step';
+import { leavingNodes, type Measures } from './measures';
+import {
+  performWithRelief,
+  relieveMembers,
+  rolesOn,
+  startsAfter,
+  type ClusterOfGuests,
+  type GuestMeasures,
+  type GuestStep,
+} from './member-relief';
+import { isOn, machineNames, movesOf } from './moves';
+import { eventsSince, ownerOf, type PlanRun } from './plan-run';
+import type { GuestSteps, HostUpdate, MaintenanceMove } from './step';
 import { risksGuestQuorum } from './switch-on';
-import type { WorkElement } from './work-element';
-
-export type ClusterOfGuests = GuestCluster | NlbCluster;
 
 export function guestsOf({ guestClusters, nlbClusters }: Cluster): readonly ClusterOfGuests[] {
   return [...guestClusters.all, ...nlbClusters.all];
 }
 
-/** `move_role`: within a guest cluster. `move_member`: to another host. These words are part of the JSON output. */
-export type GuestStep =
-  | { readonly action: 'move_role' | 'move_member'; readonly group: Group; readonly to: string }
-  | { readonly action: 'drain_nlb_host' | 'start_nlb_host'; readonly member: string }
-  | { readonly action: 'wait_for_witness'; readonly guest: string };
-
-/** What an administrator does before the drain of a host, before its failback, and when it is back. */
-export type GuestSteps = Readonly<Record<'before' | 'beforeFailback' | 'after', readonly GuestStep[]>>;
-
-function stopsMachine({ measures }: HostUpdate, machine: VirtualMachine): boolean {
-  return measures.stops.some(({ target }) =>
-    target.kind === 'group' ? target.key === machine.group : target === machine,
-  );
+function stopsMachine({ stops }: Measures, machine: VirtualMachine): boolean {
+  return stops.some(({ target }) => (target.kind === 'group' ? target.key === machine.group : target === machine));
 }
 
 /** Checks whether an update stops a virtual machine, or has it on its host and does not move it live. */
@@ -40,7 +34,7 @@ export function interruptsMachine(update: HostUpdate, machine: VirtualMachine): 
   return (
     stuck.includes(name) ||
     moves.some((move) => move.machine === name && move.mode !== 'live') ||
-    stopsMachine(update, machine)
+    stopsMachine(update.measures, machine)
   );
 }
 
@@ -50,23 +44,18 @@ export function relieves(cluster: Cluster, step: GuestStep, guest: ClusterOfGues
   return step.action === 'drain_nlb_host' && membersOf(cluster, guest).some(({ name }) => name === step.member);
 }
 
-function actionOf(step: Exclude<GuestStep, { action: 'wait_for_witness' }>): string {
-  if ('member' in step)
-    return `${step.action === 'drain_nlb_host' ? 'drain' : 'start'} nlb_host ${writeName(step.member)}`;
-  return `move group ${writeName(step.group.name)} to ${writeName(step.to)}${step.action === 'move_member' ? ' quick' : ''}`;
-}
-
-/** Performs steps one after the other, and returns them. */
-export function performGuestSteps(run: PlanRun, steps: readonly GuestStep[]): readonly GuestStep[] {
-  for (const step of steps) {
-    if (step.action !== 'wait_for_witness') perform(run, [actionOf(step)]);
-    run.wait();
-  }
-  return steps;
-}
-
-function startsAfter(steps: readonly GuestStep[]): readonly GuestStep[] {
-  return steps.flatMap((step) => (step.action === 'drain_nlb_host' ? { ...step, action: 'start_nlb_host' } : []));
+/** `update`: the work on an element without steps for guests. */
+export function guestMeasuresFor(
+  cluster: Cluster,
+  update: HostUpdate,
+  laterNodes: readonly ClusterNode[],
+): Omit<GuestMeasures, 'clusters'> {
+  const members = distinct(guestsOf(cluster).flatMap((guest) => membersOf(cluster, guest)));
+  return {
+    interrupted: members.filter((member) => interruptsMachine(update, member)),
+    targets: new Map(update.moves.map(({ machine, to }) => [machine, to])),
+    laterNodes,
+  };
 }
 
 function waitsForGuestWitnesses(events: readonly TraceEvent[]): readonly GuestStep[] {
@@ -89,8 +78,8 @@ function movesBackOfMembers(cluster: Cluster, run: PlanRun, { host, moves }: Hos
 }
 
 /** A witness can vote much later than its server is back. The run waits for that, so the administrator has to wait too. */
-export function withWitnessSteps(cluster: Cluster, run: PlanRun, steps: GuestSteps, update: HostUpdate): GuestSteps {
-  const { from_ms, resumed_ms, noFailback, moves } = update;
+export function withWitnessSteps(cluster: Cluster, run: PlanRun, update: HostUpdate): GuestSteps {
+  const { from_ms, resumed_ms, noFailback, moves, guestSteps: steps } = update;
   const events = eventsSince(run, from_ms);
   const failbackInterrupts = cluster.profile.drains && !noFailback && moves.some(({ mode }) => mode !== 'live');
   const precedesFailback = ({ time_ms }: TraceEvent): boolean => failbackInterrupts && time_ms < resumed_ms;
@@ -107,98 +96,52 @@ export function withWitnessSteps(cluster: Cluster, run: PlanRun, steps: GuestSte
   };
 }
 
-/** The preparation of one host. */
-interface Preparation {
-  readonly cluster: Cluster;
-  readonly run: PlanRun;
-  readonly guests: readonly ClusterOfGuests[];
-  /** The updates of this host and of the later ones, in a plan without these steps. */
-  readonly update: HostUpdate;
-  readonly later: readonly HostUpdate[];
-}
-
-/** Returns the members that will be stopped, or are on the host now and will not move live. */
-function leavingMembers({ cluster, run, update }: Preparation, guest: ClusterOfGuests): readonly VirtualMachine[] {
+/** Returns the members that will be stopped, or are on the leaving nodes now and will not move live. */
+function leavingMembers(
+  cluster: Cluster,
+  run: PlanRun,
+  measures: Measures,
+  guest: ClusterOfGuests,
+): readonly VirtualMachine[] {
   return membersOf(cluster, guest).filter((member) => {
     const group = cluster.groups.get(member.group);
-    const isOnHost = !group || isOn(run.state, group, leavingNodes(update.measures));
-    return stopsMachine(update, member) || (interruptsMachine(update, member) && isOnHost);
+    const isOnHost = !group || isOn(run.state, group, leavingNodes(measures));
+    return stopsMachine(measures, member) || (isOnHost && measures.guests?.interrupted.includes(member));
   });
-}
-
-function rolesOn({ state }: PlanRun, guest: ClusterOfGuests, { name }: VirtualMachine): readonly Group[] {
-  if (guest.kind === 'nlb_cluster') return [];
-  return guest.groups.filter(
-    (role) => ownerOf(state, role) === name && state.get('group', role.name, 'state') === 'online',
-  );
-}
-
-/** Prefers a member that no later update interrupts, so that a role moves only once. */
-function moveRoles(
-  { cluster, run, later }: Preparation,
-  guest: ClusterOfGuests,
-  leaving: readonly VirtualMachine[],
-): readonly GuestStep[] {
-  const rankOf = (member: VirtualMachine): number => Number(later.some((next) => interruptsMachine(next, member)));
-  const targets = membersOf(cluster, guest)
-    .filter((member) => !leaving.includes(member))
-    .toSorted((left, right) => rankOf(left) - rankOf(right));
-  return leaving
-    .flatMap((member) => rolesOn(run, guest, member))
-    .flatMap((group) => {
-      const to = targets.find(({ name }) => run.mayMove(group, name))?.name;
-      return to === undefined ? [] : performGuestSteps(run, [{ action: 'move_role', group, to }]);
-    });
-}
-
-/** Drains only members whose NLB clusters all keep their minimum. */
-function drainMembers({ cluster, run, guests }: Preparation, leaving: readonly VirtualMachine[]): readonly GuestStep[] {
-  const canSpare = (nlb: NlbCluster): boolean => {
-    const lost = membersOf(cluster, nlb).filter((member) => leaving.includes(member)).length;
-    const present = Number(run.state.get('nlb_cluster', nlb.name, 'present'));
-    return guests.includes(nlb) && present - lost >= nlb.values.minimum;
-  };
-  const spare = leaving.filter((member) => {
-    const own = cluster.nlbClusters.all.filter((nlb) => membersOf(cluster, nlb).includes(member));
-    return own.length > 0 && own.every(canSpare);
-  });
-  return performGuestSteps(
-    run,
-    spare.map(({ name }) => ({ action: 'drain_nlb_host', member: name })),
-  );
-}
-
-function relieveMembers(preparation: Preparation, leaving: readonly VirtualMachine[]): readonly GuestStep[] {
-  const moves = preparation.guests.flatMap((guest) => moveRoles(preparation, guest, leaving));
-  return [...moves, ...drainMembers(preparation, leaving)];
 }
 
 /** Releases without a drain have no failback, so a plan can gather all members on one host. One then leaves first, to take over. */
-function moveMemberAhead(preparation: Preparation, guest: ClusterOfGuests): readonly GuestStep[] {
-  const { cluster, run, update } = preparation;
-  const leaving = leavingMembers(preparation, guest);
+function moveMemberAhead(
+  cluster: Cluster,
+  run: PlanRun,
+  measures: Measures,
+  guest: ClusterOfGuests,
+): readonly GuestStep[] {
+  const leaving = leavingMembers(cluster, run, measures, guest);
   if (cluster.profile.drains || leaving.length < Math.max(2, membersOf(cluster, guest).length)) return [];
   const member = leaving.find((machine) => rolesOn(run, guest, machine).length === 0);
   const group = cluster.groups.get(member?.group);
-  const to = update.moves.find(({ machine }) => machine === member?.name)?.to;
+  const to = member && measures.guests?.targets.get(member.name);
   if (!member || !group || to === undefined || !run.mayMove(group, to)) return [];
-  const relief = relieveMembers(preparation, [member]);
-  return [...relief, ...performGuestSteps(run, [{ action: 'move_member', group, to }, ...startsAfter(relief)])];
+  return performWithRelief(cluster, run, measures.guests, { action: 'move_member', group, to });
 }
 
-/** Performs the steps before the drain of a host. `plain`: the updates of a plan without such steps. */
-export function prepareGuests(
-  cluster: Cluster,
-  run: PlanRun,
-  element: WorkElement,
-  guests: readonly ClusterOfGuests[],
-  plain: readonly HostUpdate[],
-): GuestSteps {
-  const position = plain.findIndex(({ measures }) => measures.element.text === element.text);
-  const update = plain[position];
-  if (!update) return { before: [], beforeFailback: [], after: [] };
-  const preparation = { cluster, run, guests, update, later: plain.slice(position + 1) };
-  const ahead = guests.flatMap((guest) => moveMemberAhead(preparation, guest));
-  const relief = relieveMembers(preparation, distinct(guests.flatMap((guest) => leavingMembers(preparation, guest))));
-  return { before: [...ahead, ...relief], beforeFailback: [], after: startsAfter(relief) };
+interface PreparedGuests {
+  readonly guestSteps: GuestSteps;
+  /** Those of the members that have left first. */
+  readonly movesAhead: readonly MaintenanceMove[];
+}
+
+/** Performs the steps before the nodes are emptied. */
+export function prepareGuests(cluster: Cluster, run: PlanRun, measures: Measures): PreparedGuests {
+  const clusters = measures.guests?.clusters ?? [];
+  const firstEvent = run.events.length;
+  const ahead = clusters.flatMap((guest) => moveMemberAhead(cluster, run, measures, guest));
+  const leaving = distinct(clusters.flatMap((guest) => leavingMembers(cluster, run, measures, guest)));
+  const relief = relieveMembers(cluster, run, measures.guests, leaving);
+  const moved = machineNames(ahead.flatMap((step) => (step.action === 'move_member' ? step.group : [])));
+  return {
+    guestSteps: { before: [...ahead, ...relief], beforeFailback: [], after: startsAfter(relief) },
+    movesAhead: movesOf(cluster, run.state, run.events.slice(firstEvent), leavingNodes(measures), moved),
+  };
 }

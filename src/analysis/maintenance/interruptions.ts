@@ -19,6 +19,7 @@ import { liveMigratedKinds } from '../../simulation/rules';
 import { lacksDomainAt } from './domain';
 import { isForMemory, type Stop } from './measures';
 import { machineNames } from './moves';
+import { lastsForWork, waitsForClients } from './outcome';
 import { restartedRoles } from './role-moves';
 import type { HostUpdate } from './step';
 
@@ -145,9 +146,9 @@ function takeoversIn(cluster: Cluster, { events }: Run, steps: readonly HostUpda
 
 const healthCodes: readonly TraceEvent['code'][] = ['degraded', 'healthy'];
 
-/** A plan with measures has stopped what needs a storage that goes offline. What it has overlooked shows as an outage. */
+/** A plan with prevention has stopped what needs a storage that goes offline. What it has overlooked shows as an outage. */
 function isIntended(kind: Breakdown['kind'], { measures }: HostUpdate): boolean {
-  return kind === 'quorum' ? measures.stopsCluster : !measures.isPlainDrain;
+  return kind === 'quorum' ? measures.stopsCluster : measures.kinds.has('prevention');
 }
 
 /** Returns the periods in which the cluster is stopped, or Cluster Shared Volumes or disks of a pool have failed and no replica takes over. */
@@ -314,10 +315,6 @@ export function interruptionsIn(
       Math.min(timeOfReturn(cluster, run, service, outage) ?? end_ms, next?.from_ms ?? end_ms) - outage.from_ms;
     const during = [...(before?.during ?? [])];
     const earlier = during.at(-1)?.host === host ? during.pop() : undefined;
-    // Equipment serves again before any node has booted.
-    const spans = ({ started_ms, booted_ms, measures }: HostUpdate): boolean =>
-      outage.from_ms < started_ms &&
-      (outage.to_ms ?? end_ms) >= (measures.equipment.length > 0 ? started_ms : booted_ms);
     const loss = outage.to_ms === null ? withParts(cluster, run, lossIn(run, service)) : undefined;
     const obstacle = longestObstacle([outage]);
     const losesQuorum = why !== 'not_running' && outage.waits.some((wait) => wait.why === 'guest_quorum');
@@ -328,7 +325,8 @@ export function interruptionsIn(
       periods: [...(before?.periods ?? []), { from_ms: outage.from_ms, to_ms: outage.from_ms + ms }],
       during: [...during, { host, ms: (earlier?.ms ?? 0) + ms }],
       quorumLostDuring: distinct([...(before?.quorumLostDuring ?? []), ...(losesQuorum ? [host] : [])]),
-      waitsForHost: before?.waitsForHost === true || (why !== 'reconnect' && steps.some(spans)),
+      waitsForHost:
+        before?.waitsForHost === true || (why !== 'reconnect' && steps.some((step) => lastsForWork(step, outage))),
       isSpareController:
         why === 'stuck' && !loss && isSpareController(cluster, run, service, stepAt(steps, outage.from_ms)),
       isRequested: !loss && stepAt(steps, outage.from_ms)?.measures.element.kind === 'cluster',
@@ -355,8 +353,7 @@ export function waitingFor(
   return run.outages.flatMap((outage) => {
     const isOpen = outage.from_ms < started_ms && (outage.to_ms ?? Infinity) >= started_ms;
     // It runs, so a second failure can stop it.
-    const waitsForClients = outage.waits.findLast(({ from_ms }) => from_ms < started_ms)?.why === 'reconnect';
-    const service = isOpen && !waitsForClients ? findService(cluster, outage.subject) : undefined;
+    const service = isOpen && !waitsForClients(step, outage) ? findService(cluster, outage.subject) : undefined;
     return service && !['quorum', 'storage'].includes(reasonInPlan(cluster, run, service, outage, steps, breakdowns))
       ? [service]
       : [];

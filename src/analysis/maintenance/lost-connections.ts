@@ -8,7 +8,7 @@ import { isConnected } from '../../model/networks';
 import { subjectKey } from '../../run/trace';
 import { distinct, unique } from '../../util/arrays';
 import type { LeavingNode } from './measures';
-import type { WorkElement } from './work-element';
+import { nodesIn, type WorkElement } from './work-element';
 
 function nodesThatLose(
   cluster: Cluster,
@@ -45,9 +45,10 @@ function nodesThatLose(
 export function nodesToTry(
   cluster: Cluster,
   element: WorkElement,
-  others: readonly ClusterNode[],
   droppingOut: readonly string[],
 ): readonly (readonly LeavingNode[])[] {
+  const own = nodesIn(cluster, element);
+  const others = cluster.nodes.all.filter((node) => node.values.state !== 'down' && !own.includes(node));
   const losing = nodesThatLose(cluster, element, others);
   const lost = distinct(losing.flatMap(({ loses }) => loses.map(subjectKey)));
   const counts = distinct(losing.map(({ loses }) => loses.length));

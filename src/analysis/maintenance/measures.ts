@@ -1,8 +1,23 @@
 /** What a plan does so that one element can be switched off. */
 import type { ClusterNode, Group, VirtualMachine } from '../../model/elements';
 import type { Loss } from '../failures/losses';
-import type { MemoryMove } from './memory-moves';
+import type { GuestMeasures } from './member-relief';
 import type { WorkElement } from './work-element';
+
+/**
+ * What a plan may do beside drains, stops for memory and steps for guests.
+ * - `prevention`: keep quorum, switch replicas over, shut further nodes down, and stop what cannot run.
+ * - `manual_moves`: pause the nodes, and move by hand what a drain would interrupt or leave behind.
+ * - `memory_moves`: name the targets of roles, and move others to free memory.
+ */
+export type MeasureKind = 'prevention' | 'manual_moves' | 'memory_moves';
+
+/** A move before a drain. */
+export interface MemoryMove {
+  readonly group: Group;
+  readonly from: ClusterNode;
+  readonly to: ClusterNode;
+}
 
 /** A node that is emptied and shut down. */
 export interface LeavingNode {
@@ -20,6 +35,8 @@ export type StopReason =
   | { readonly why: 'memory'; readonly node: string; readonly missingMb: number }
   /** It could stay on its node, but another role needs its memory. */
   | { readonly why: 'preempted' }
+  /** It could stay on its node, but must not run beside another role that needs this node. */
+  | { readonly why: 'rival'; readonly rival: string }
   /** It would be down anyway. For a role of a guest cluster, the loss is that of this cluster. */
   | { readonly why: 'cannot_run'; readonly loss: Loss }
   | { readonly why: 'cluster_stops' };
@@ -42,16 +59,13 @@ export interface QuorumMeasures {
 
 export interface Measures extends QuorumMeasures {
   readonly element: WorkElement;
-  /**
-   * Whether the nodes are only drained, as Cluster-Aware Updating does it. Otherwise they are paused first, what a drain would
-   * interrupt or leave behind is moved by hand, and the roles return only when the replicas are up to date.
-   */
-  readonly isPlainDrain: boolean;
+  readonly kinds: ReadonlySet<MeasureKind>;
   readonly nodes: readonly LeavingNode[];
   readonly stops: readonly Stop[];
   readonly switchovers: readonly Switchover[];
   /** Moves before the drains, which would not find a suitable node with enough memory for each group. */
   readonly moves: readonly MemoryMove[];
+  readonly guests: GuestMeasures | undefined;
   /** Whether the nodes are resumed with failback. Otherwise the roles are moved back one by one. */
   readonly usesFailback: boolean;
   /** Whether the cluster is stopped, because it cannot keep quorum or no node is left. */
@@ -64,24 +78,21 @@ export interface Measures extends QuorumMeasures {
 
 export const unchangedQuorum: QuorumMeasures = { removesWitness: false, givesVotes: [], takesVotes: [] };
 
-/** Returns the measures that every plan begins with: the nodes of the element are drained, and it is switched off. */
-export function basicMeasures(
-  element: WorkElement,
-  nodes: readonly ClusterNode[],
-  equipment: readonly WorkElement[],
-): Measures {
+/** Returns the measures that every plan begins with: the nodes of the element are drained. */
+export function basicMeasures(element: WorkElement, kinds: Measures['kinds'], nodes: readonly ClusterNode[]): Measures {
   return {
     ...unchangedQuorum,
     element,
-    isPlainDrain: false,
+    kinds,
     nodes: nodes.map((node) => ({ node, loses: [] })),
     stops: [],
     switchovers: [],
     moves: [],
+    guests: undefined,
     usesFailback: true,
     stopsCluster: false,
     handOvers: [],
-    equipment,
+    equipment: [],
   };
 }
 

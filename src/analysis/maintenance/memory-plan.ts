@@ -1,5 +1,5 @@
 /** Decides which roles stop if the remaining nodes lack the memory for all, and where the others fit. The plan simulates that. */
-import { enforcedClasses } from '../../model/affinity';
+import { antiAffinityClassesOf, enforcedClasses } from '../../model/affinity';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { machineMb } from '../../model/memory';
@@ -8,8 +8,7 @@ import { canContinueOn } from '../../model/processors';
 import { priorities } from '../../simulation/rules';
 import { distinct, groupBy, sumBy } from '../../util/arrays';
 import { groupMemoryMb, type PlacementSnapshot } from '../placement/snapshot';
-import { leavingNodes, type Measures, type Stop, type StopTarget } from './measures';
-import type { MemoryMove } from './memory-moves';
+import { leavingNodes, type Measures, type MemoryMove, type Stop, type StopTarget } from './measures';
 import { pack, Packing, type Candidate, type Capacities } from './packing';
 import { controllerTargets, targetsNeededBy } from './stop-order';
 
@@ -77,9 +76,11 @@ function packWithFewRestarts(capacities: Capacities, candidates: readonly Candid
   return pack(capacities, candidates);
 }
 
-function stopOf({ group, mb, hasToMove, nodes }: Candidate, packing: Packing): Stop {
+function stopOf({ group, mb, home, hasToMove, nodes, classes }: Candidate, packing: Packing): Stop {
   const freeOn = (node: ClusterNode): number => Math.max(0, packing.freeOn(node));
   const [best] = nodes.toSorted((left, right) => freeOn(right) - freeOn(left));
+  const rival = packing.rolesOn(home).find((other) => other.classes.some((name) => classes.includes(name)));
+  if (!hasToMove && rival) return { target: group, why: 'rival', rival: rival.group.name };
   if (!hasToMove || !best) return { target: group, why: 'preempted' };
   return { target: group, why: 'memory', node: best.name, missingMb: Math.max(0, mb - freeOn(best)) };
 }
@@ -91,7 +92,7 @@ export interface MemoryPlan {
 }
 
 /** Plans the memory for the roles that the measures do not stop yet. `claims`: roles that count with another priority than their own. */
-export function planMemory(snapshot: PlacementSnapshot, measures: Measures, claims: Claims): MemoryPlan {
+export function planMemory(snapshot: PlacementSnapshot, measures: Measures, claims: Claims = new Map()): MemoryPlan {
   const { cluster, reachOf } = snapshot;
   const leaving = leavingNodes(measures);
   const stopped = new Set(measures.stops.map(({ target }) => target));
@@ -108,6 +109,7 @@ export function planMemory(snapshot: PlacementSnapshot, measures: Measures, clai
     ]),
   );
   const classesOf = enforcedClasses(cluster);
+  const softClassesOf = antiAffinityClassesOf(cluster);
   const leavingGroups = snapshot.nodes.flatMap(({ node, groups }) => (leaving.includes(node) ? groups : []));
   const highestLeaving = Math.max(0, ...leavingGroups.map(({ values }) => priorities[values.priority]));
   const candidates = snapshot.nodes
@@ -121,14 +123,17 @@ export function planMemory(snapshot: PlacementSnapshot, measures: Measures, clai
           const liveNodes = nodes.filter((node) => canContinueOn(machinesOf(group), home, node));
           // A role that could stay is only restarted for a higher priority.
           const mayRestart = hasToMove || priorities[group.values.priority] < highestLeaving;
+          const mayMove = hasToMove || measures.kinds.has('memory_moves');
+          const targets = mayRestart && measures.kinds.has('manual_moves') ? nodes : liveNodes;
           return {
             group,
             mb: groupMemoryMb(group),
             home,
             hasToMove,
-            nodes: mayRestart ? nodes : liveNodes,
+            nodes: mayMove ? targets : [],
             liveNodes,
             classes: classesOf(group),
+            prefersApart: softClassesOf(group).length > 0,
           };
         }),
     )

@@ -3,6 +3,7 @@ import type { Cluster } from '../../model/cluster';
 import { machinesWithoutHost } from '../../model/unclustered';
 import { distinct, unique } from '../../util/arrays';
 import type { Loss } from '../failures/losses';
+import type { Outcome } from '../failures/outcome';
 import type { InterruptionReason, PlannedOutage } from './interruptions';
 import type { Maintenance, MaintenanceRun, MaintenanceStep } from './plan';
 import { isUnacceptable } from './second-failure';
@@ -18,20 +19,27 @@ export function preventsPlan({ why, waitsForHost, staysDown, isSpareController, 
 }
 
 /** Names the services that make a plan impossible because no drain moves them. */
-export function blockingNames(
-  updates: readonly HostUpdate[],
-  interrupted: readonly PlannedOutage[],
-): readonly string[] {
+function blockingNames(updates: readonly HostUpdate[], interrupted: readonly PlannedOutage[]): readonly string[] {
   const spare = interrupted.filter(({ isSpareController }) => isSpareController).map(({ service }) => service.name);
   return updates.flatMap(({ stuck, stuckRoles }) => [...stuck.filter((name) => !spare.includes(name)), ...stuckRoles]);
 }
 
-/** Names all services that make a plan impossible. */
-export function failingNames({ interrupted, updates }: MaintenanceRun): readonly string[] {
+type Unjudged = Omit<MaintenanceRun, 'isPossible'>;
+
+/** Names all services and applications that make a plan impossible. */
+export function failingNames({ interrupted, updates, applicationsOff }: Unjudged): readonly string[] {
   return distinct([
     ...interrupted.filter(preventsPlan).map(({ service }) => service.name),
     ...blockingNames(updates, interrupted),
+    ...applicationsOff,
   ]);
+}
+
+/** `atRest`: the outcome of the design without any work. */
+export function hasOutage(simulated: Unjudged, atRest: Outcome): boolean {
+  const { run, breakdowns, refusedDrains, dataAtRisk } = simulated;
+  const faults = [breakdowns, refusedDrains, dataAtRisk, atRest.lost, failingNames(simulated)];
+  return run.bounded || faults.some(({ length }) => length > 0);
 }
 
 /** Returns why a plan has an outage: what a drain cannot move, and what is down for another reason. Each service has one entry. */

@@ -9,7 +9,6 @@ import { causedOutagesIn } from '../failures/caused-outages';
 import type { FailureSimulator } from '../failures/simulator';
 import { subjectsDownLonger } from './longer-outages';
 import { type MissedRto, missedRtosIn } from './missed-targets';
-import type { StepRisks } from './second-failure';
 import type { HostUpdate } from './step';
 
 export interface OtherStart {
@@ -17,20 +16,15 @@ export interface OtherStart {
   readonly downLonger: readonly { readonly member: Member; readonly ms: number }[];
   /** Those that the plan does not miss. */
   readonly missedRtos: readonly MissedRto[];
-  /** The hosts during whose update no second node may fail, although one may in the plan. */
+  /** The hosts during whose update a second failure is only a risk from that start. Empty until second failures are tried. */
   readonly hostsWithoutReserve: readonly string[];
   /** Whether the drains need live moves before them that the plan does not have. */
   readonly needsOtherMoves: boolean;
 }
 
-/** The updates only have risks if their second failures were tried. */
-export interface UpdatesFromStart {
+interface UpdatesFromStart {
   readonly run: Run;
-  readonly updates: readonly (HostUpdate & Partial<StepRisks>)[];
-}
-
-function hostsWithRisk({ updates }: UpdatesFromStart): readonly string[] {
-  return updates.filter(({ risk }) => risk).map(({ host }) => host);
+  readonly updates: readonly HostUpdate[];
 }
 
 function memoryMovesOf({ updates }: UpdatesFromStart): readonly string[] {
@@ -53,14 +47,13 @@ export function compareStarts(
   other: UpdatesFromStart,
 ): OtherStart {
   const knownMisses = missedRtosIn(cluster, shown.run, atRest.run);
-  const knownRisks = hostsWithRisk(shown);
   const moves = memoryMovesOf(other);
   return {
     downLonger: downLongerIn(cluster, other.run, shown.run, atRest.run),
     missedRtos: missedRtosIn(cluster, other.run, atRest.run).filter(
       ({ kind, name }) => !knownMisses.some((known) => known.kind === kind && known.name === name),
     ),
-    hostsWithoutReserve: hostsWithRisk(other).filter((host) => !knownRisks.includes(host)),
+    hostsWithoutReserve: [],
     needsOtherMoves: moves.length > 0 && !isSameList(moves, memoryMovesOf(shown)),
   };
 }

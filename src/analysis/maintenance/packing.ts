@@ -1,7 +1,7 @@
 /** Finds nodes for the roles that have to move, by their memory and their enforced anti-affinity. */
 import type { ClusterNode, Group } from '../../model/elements';
 import { sumBy } from '../../util/arrays';
-import type { MemoryMove } from './memory-moves';
+import type { MemoryMove } from './measures';
 
 /** A role with virtual machines that should keep running. */
 export interface Candidate {
@@ -15,6 +15,8 @@ export interface Candidate {
   readonly liveNodes: readonly ClusterNode[];
   /** Its enforced anti-affinity classes. */
   readonly classes: readonly string[];
+  /** Whether it has any anti-affinity class. To free memory, other roles move first. */
+  readonly prefersApart: boolean;
 }
 
 /** The memory of each remaining node for roles, MB. */
@@ -141,7 +143,9 @@ function packInOrder(packing: Packing, moving: readonly Candidate[], mayMoveOthe
 /** Returns undefined if no way is found. Roles of the remaining nodes only move if the others do not fit otherwise. */
 export function pack(capacities: Capacities, candidates: readonly Candidate[]): Packing | undefined {
   if (sumBy(candidates, ({ mb }) => mb) > sumBy([...capacities.values()], (mb) => mb)) return undefined;
-  const staying = candidates.filter(({ hasToMove }) => !hasToMove);
+  const staying = candidates
+    .filter(({ hasToMove }) => !hasToMove)
+    .toSorted((left, right) => Number(left.prefersApart) - Number(right.prefersApart));
   const moving = candidates.filter(({ hasToMove }) => hasToMove).toSorted(hardestFirst);
   const attempt = (fills: (packing: Packing) => boolean): Packing | undefined => {
     const packing = new Packing(capacities, staying);

@@ -1,32 +1,23 @@
 /** Simulates a plan from each start that `verify` tries, without second failures. */
 import type { Cluster } from '../../model/cluster';
-import { membersOf } from '../../model/guest-clusters';
-import { dataLossIn } from '../../run/data-loss';
 import { eventOf, type Run } from '../../run/trace';
 import { distinct, largestFirstBy, sumBy, unique } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
+import { lostApplications } from '../failures/outcome';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import type { Progress, Work } from '../progress';
-import { bringBackSafely } from './bring-back';
-import { takeDownWithMeasures } from './choose-measures';
-import {
-  guestsOf,
-  interruptsMachine,
-  performGuestSteps,
-  prepareGuests,
-  relieves,
-  withWitnessSteps,
-  type ClusterOfGuests,
-  type GuestStep,
-} from './guest-steps';
+import { guestsOf, relieves } from './guest-steps';
 import { hostsInOrder } from './host-order';
+import type { Search } from './improvements';
 import { breakdownsIn, interruptionsIn, type PlannedOutage } from './interruptions';
-import { subjectsDownLonger } from './longer-outages';
-import { machineNames, movesOf } from './moves';
-import { blockingNames, failingNames, preventsPlan } from './obstacles';
-import { takeDownWithDrain, type Attempt } from './plain-drain';
+import { isForMemory, type MeasureKind } from './measures';
+import type { ClusterOfGuests } from './member-relief';
+import { failingNames, hasOutage } from './obstacles';
+import { applicationsOffDuring } from './outcome';
 import type { Maintenance, MaintenanceRequest, MaintenanceRun, MaintenanceRuns, PlannedUpdate } from './plan';
-import { actionsSince, PlanRun, roundUp, second_ms, settledRun } from './plan-run';
+import { PlanRun, second_ms, settledRun } from './plan-run';
+import { searchMeasures } from './search';
+import { shortageOf } from './shortage';
 import type { HostUpdate, RefusedDrain } from './step';
 import { tryRefusedDrain } from './take-down';
 import { elementOfNode, findWorkElements, nodesIn, type WorkElement } from './work-element';
@@ -39,20 +30,6 @@ function runUntilDomain({ cluster, atRest }: FailureSimulator, { of, start_ms }:
   const available = events.find(({ code, time_ms }) => code === 'domain_available' && time_ms > 0);
   if (isLate && available) run.runUntil(available.time_ms);
   return run;
-}
-
-/** Performs the steps for guests when a host is back, and extends its update by their time. */
-function withGuestsBack(run: PlanRun, update: PlannedUpdate): PlannedUpdate {
-  if (update.guestSteps.after.length === 0) return update;
-  performGuestSteps(run, update.guestSteps.after);
-  const to_ms = Math.max(update.to_ms, roundUp(run.now_ms));
-  const hasRepair = update.returned_ms < update.to_ms;
-  return {
-    ...update,
-    actions: actionsSince(run, update.from_ms),
-    to_ms,
-    returned_ms: hasRepair ? update.returned_ms : to_ms,
-  };
 }
 
 /** Checks whether the drain of a host has left a clustered role behind, which makes a plan impossible. */
@@ -95,114 +72,82 @@ function firstRefusedAction({ events }: Run, updates: readonly HostUpdate[]): re
   return step ? [{ host: step.host, text: refusal.text }] : [];
 }
 
-/** Takes one element after another out of service in one run. `guests` are prepared for what the steps in `plain` have interrupted. */
-function* performSteps(
-  cluster: Cluster,
-  request: RequestFromStart,
-  simulator: FailureSimulator,
-  guests: readonly ClusterOfGuests[] = [],
-  plain: readonly HostUpdate[] = [],
-): Generator<Progress, MaintenanceRun, undefined> {
-  const { update_ms, moveFirst = false, mayEndEarly, start_ms } = request;
-  const isPatchNight = request.of === undefined;
-  const { elements, orderedBy } = elementsInOrder(simulator, request);
-  const total = 2 * elements.length;
-  const guestClusters = guests.filter((guest) => guest.kind !== 'nlb_cluster');
+/** The patch night only drains, as Cluster-Aware Updating does. */
+function measureKindsOf({ of, moveFirst }: MaintenanceRequest): ReadonlySet<MeasureKind> {
+  if (of) return new Set(['prevention', 'manual_moves', 'memory_moves']);
+  return new Set(moveFirst ? ['memory_moves'] : []);
+}
 
+function plannedUpdateOf({ best, tried: [first = best] }: Search): PlannedUpdate {
+  const { update, work } = best;
+  const isStillShort = update.lackingMemory.length > 0 || update.measures.stops.some(isForMemory);
+  return { ...update, shortage: isStillShort ? shortageOf(work.before().snapshot, first.update) : undefined };
+}
+
+/** Returns the clusters whose steps were tried, and cost more than they save. */
+function leftOutGuestsOf(cluster: Cluster, { best, tried }: Search): readonly ClusterOfGuests[] {
+  const proposed = tried.flatMap(({ update }) => update.guestSteps.before);
+  return guestsOf(cluster).filter(
+    (guest) => !best.choice.guests?.clusters.includes(guest) && proposed.some((step) => relieves(cluster, step, guest)),
+  );
+}
+
+type Performed = Pick<MaintenanceRun, 'run' | 'updates' | 'refusedDrains' | 'leftOutGuests' | 'orderedBy'>;
+
+/** Takes one element after another out of service in one run. That is the first half of the progress. */
+function* performSteps(
+  simulator: FailureSimulator,
+  request: RequestFromStart,
+): Generator<Progress, Performed, undefined> {
+  const { cluster } = simulator;
+  const { elements, orderedBy } = elementsInOrder(simulator, request);
+  const kinds = measureKindsOf(request);
   const updates: PlannedUpdate[] = [];
   const refusedDrains: RefusedDrain[] = [];
+  const leftOut: ClusterOfGuests[] = [];
   let running = runUntilDomain(simulator, request);
-  for (const element of elements) {
-    yield { done: Math.max(updates.length, plain.length), total };
-    const hosts = nodesIn(cluster, element);
-    const patched = isPatchNight ? cluster.nodes.get(element.fault?.key) : undefined;
-    const refused = patched && tryRefusedDrain(running, patched);
+  for (const [index, element] of elements.entries()) {
+    yield { done: updates.length, total: 2 * elements.length };
+    const [host] = nodesIn(cluster, element);
+    const refused = host && !kinds.has('manual_moves') ? tryRefusedDrain(running, host) : undefined;
     if (refused) {
       refusedDrains.push(refused);
       continue;
     }
-    const from_ms = running.nextAction_ms;
-    const firstEvent = running.events.length;
-    const prepared = prepareGuests(cluster, running, element, guests, plain);
-    const ahead = machineNames(prepared.before.flatMap((step) => (step.action === 'move_member' ? step.group : [])));
-    const movesAhead = movesOf(cluster, running.state, running.events.slice(firstEvent), hosts, ahead);
-    const {
-      run: continued,
-      drained,
-      shortage,
-    }: Attempt = patched
-      ? takeDownWithDrain(cluster, running, patched, moveFirst)
-      : takeDownWithMeasures(cluster, running, element, update_ms);
-    const departure = { ...drained, from_ms, moves: [...movesAhead, ...drained.moves] };
-    const { run: returned, update } = bringBackSafely(cluster, continued, departure, update_ms, guestClusters);
-    running = returned;
-    const guestSteps = withWitnessSteps(cluster, running, prepared, update);
-    updates.push(withGuestsBack(running, { ...update, shortage, guestSteps }));
-    if (mayEndEarly && hasFailedDrain(cluster, update)) break;
+    const laterNodes = elements.slice(index + 1).flatMap((later) => nodesIn(cluster, later));
+    const search = searchMeasures(running, { simulator, element, kinds, work_ms: request.update_ms, laterNodes });
+    running = search.best.run;
+    updates.push(plannedUpdateOf(search));
+    leftOut.push(...leftOutGuestsOf(cluster, search));
+    if (request.mayEndEarly && hasFailedDrain(cluster, search.best.update)) break;
   }
   const run = running.finish();
-  if (!isPatchNight) refusedDrains.push(...firstRefusedAction(run, updates));
-  const breakdowns = breakdownsIn(cluster, run, updates);
-  const interrupted = interruptionsIn(cluster, run, updates, breakdowns);
-  const dataAtRisk = distinct(dataLossIn(run).map(({ subject }) => subject.name));
-  const hasObstacle =
-    breakdowns.length + refusedDrains.length + simulator.atRest.lost.length > 0 ||
-    run.bounded ||
-    dataAtRisk.length > 0 ||
-    interrupted.some(preventsPlan);
-  const isPossible = !hasObstacle && blockingNames(updates, interrupted).length === 0;
-  const isAfterSettling = start_ms === simulator.starts[1];
-  return {
-    isPatchNight,
-    start_ms,
-    isAfterSettling,
-    isPossible,
-    orderedBy,
-    interrupted,
-    breakdowns,
-    refusedDrains,
-    leftOutGuests: [],
-    dataAtRisk,
-    run,
-    updates,
-  };
+  if (request.of) refusedDrains.push(...firstRefusedAction(run, updates));
+  return { run, updates, refusedDrains, leftOutGuests: distinct(leftOut), orderedBy };
 }
 
-/**
- * Simulates a plan from one start, which is the first half of its progress. If it interrupts members of guest clusters or NLB clusters, it is
- * simulated again with steps for these clusters. The steps are only kept if they make no outage longer.
- */
-function* simulateFromStart(
-  cluster: Cluster,
-  request: RequestFromStart,
-  simulator: FailureSimulator,
-): Generator<Progress, MaintenanceRun, undefined> {
-  const allGuests = guestsOf(cluster);
-  // The steps for guests are derived from the whole run without them.
-  const plain = yield* performSteps(
-    cluster,
-    allGuests.length > 0 ? { ...request, mayEndEarly: false } : request,
-    simulator,
-  );
-  const mayEndEarly = request.mayEndEarly === true && !plain.isPossible;
-  let guests = allGuests.filter((guest) =>
-    membersOf(cluster, guest).some((member) => plain.updates.some((update) => interruptsMachine(update, member))),
-  );
-  const proposed: GuestStep[] = [];
-  const leftOutBeside = (kept: readonly ClusterOfGuests[]): readonly ClusterOfGuests[] =>
-    allGuests.filter((guest) => !kept.includes(guest) && proposed.some((step) => relieves(cluster, step, guest)));
-  while (guests.length > 0) {
-    const prepared = yield* performSteps(cluster, { ...request, mayEndEarly }, simulator, guests, plain.updates);
-    if (mayEndEarly && prepared.updates.some((update) => hasFailedDrain(cluster, update))) break;
-    proposed.push(...prepared.updates.flatMap(({ guestSteps }) => guestSteps.before));
-    const longer = subjectsDownLonger(prepared.run, plain.run);
-    if (longer.length === 0 && (prepared.isPossible || !plain.isPossible))
-      return { ...prepared, leftOutGuests: leftOutBeside(guests) };
-    const unharmed = guests.filter(({ name }) => !longer.some((subject) => (subject.cluster ?? subject.name) === name));
-    if (unharmed.length === guests.length) break;
-    guests = unharmed;
-  }
-  return { ...plain, leftOutGuests: leftOutBeside([]) };
+function* simulateFromStart(simulator: FailureSimulator, request: RequestFromStart): Work<MaintenanceRun> {
+  const { cluster } = simulator;
+  const performed = yield* performSteps(simulator, request);
+  const { run, updates } = performed;
+  const outcome = simulator.evaluate(run, []);
+  const breakdowns = breakdownsIn(cluster, run, updates);
+  const unrequested = updates.filter(({ measures }) => measures.element.kind !== 'cluster');
+  const applications = [
+    ...unrequested.flatMap((update) => applicationsOffDuring(cluster, run, update)),
+    ...lostApplications(outcome),
+  ];
+  const found = {
+    ...performed,
+    isPatchNight: request.of === undefined,
+    start_ms: request.start_ms,
+    isAfterSettling: request.start_ms === simulator.starts[1],
+    interrupted: interruptionsIn(cluster, run, updates, breakdowns),
+    breakdowns,
+    applicationsOff: distinct(applications.map(({ name }) => name)),
+    dataAtRisk: outcome.dataAtRisk,
+  };
+  return { ...found, isPossible: !hasOutage(found, simulator.atRest) };
 }
 
 export function countServices(outages: readonly PlannedOutage[]): number {
@@ -232,7 +177,7 @@ export function* simulateMaintenance(
 ): Work<MaintenanceRuns> {
   const { starts } = simulator;
   const fromStart = (start_ms: number, index: number): Work<MaintenanceRun> =>
-    mapProgress(simulateFromStart(cluster, { ...request, start_ms }, simulator), ({ done, total }) => ({
+    mapProgress(simulateFromStart(simulator, { ...request, start_ms }), ({ done, total }) => ({
       done: (index * total) / 2 + done,
       total: starts.length * total,
     }));

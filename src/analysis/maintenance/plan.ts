@@ -8,12 +8,13 @@ import type { Loss } from '../failures/losses';
 import type { UntestedFaults } from '../failures/outcome';
 import type { Service } from '../failures/services';
 import type { DriveRisk } from './drive-failure';
-import type { ClusterOfGuests, GuestSteps } from './guest-steps';
 import type { Breakdown, OutagePeriod, PlannedOutage } from './interruptions';
+import type { ClusterOfGuests } from './member-relief';
 import type { MissedRto } from './missed-targets';
 import type { OtherStart } from './other-start';
 import type { SaveTime } from './save-time';
 import type { StepRisks } from './second-failure';
+import type { MemoryShortage } from './shortage';
 import type { HostUpdate, RefusedDrain } from './step';
 
 export interface MaintenanceRequest {
@@ -27,35 +28,28 @@ export interface MaintenanceRequest {
   readonly moveFirst?: boolean;
 }
 
-/** The memory that a drain does not find. */
-export interface MemoryShortage {
-  /** The groups that no node has the memory for, and their virtual machines. */
-  readonly groups: readonly string[];
-  readonly machines: readonly string[];
-  /** What the other nodes lack together; 0 if their free memory is only in the wrong places. */
-  readonly missingMb: number;
-  /** Whether live moves before the drain free the memory; undefined if they were not tried. */
-  readonly movesHelp?: boolean;
-}
-
 export interface PlannedUpdate extends HostUpdate {
+  /** What a drain lacks if nothing is done for it; undefined if the plan gets by without a stop. */
   readonly shortage: MemoryShortage | undefined;
-  readonly guestSteps: GuestSteps;
 }
 
 export interface MaintenanceStep extends PlannedUpdate, StepRisks {
+  /** Whether the cluster has a witness that is off during the work. */
+  readonly isWitnessOff: boolean;
   readonly driveRisk: DriveRisk | undefined;
   /** What is saved and restored until the host is off, and after it is resumed. */
   readonly savingInDrain: SaveTime | undefined;
   readonly savingInReturn: SaveTime | undefined;
 }
 
-/** What switching the elements off without any measure would do beyond the plan. */
+/** What the loss of the elements would do beyond the plan, as `verify` finds it. */
 export interface WithoutPlan {
   readonly stopsCluster: boolean;
   /** The services that the plan keeps running, and that would be down until the end of the work. */
   readonly down: readonly Service[];
-  /** Those that it does not interrupt, and that would be interrupted. */
+  /** The names of such applications. */
+  readonly applicationsDown: readonly string[];
+  /** The services that it does not interrupt, and that would be interrupted. */
   readonly interrupted: readonly Service[];
   /** The disks, storages and availability groups that may lose data. */
   readonly dataAtRisk: readonly string[];
@@ -69,9 +63,11 @@ export interface Maintenance {
   readonly start_ms: number;
   /** Whether that is after the cluster has moved roles by itself. */
   readonly isAfterSettling: boolean;
+  /** False while the steps have no risks only because no second failure was tried yet. */
+  readonly hasSecondFailures: boolean;
   /** Undefined if the design has only one start. */
   readonly otherStart: OtherStart | undefined;
-  /** Whether the run keeps quorum and pools, no drain is refused, and no service has to wait for a host or stays down. Only the work on the whole cluster may stop services. */
+  /** Whether the run keeps quorum and pools, no drain is refused, and no service or application is off during the work or stays down. Only the work on the whole cluster may stop services. */
   readonly isPossible: boolean;
   /**
    * The source of the order: the request, the replicas of availability groups, the number of high-priority groups, or the
@@ -89,6 +85,8 @@ export interface Maintenance {
   }[];
   /** The services that are off while an element is, be they stopped or not. */
   readonly stopped: readonly Service[];
+  /** The names of the applications that are off while an element is, or do not come back. */
+  readonly applicationsOff: readonly string[];
   /** The disks, storages and availability groups that may lose data. */
   readonly dataAtRisk: readonly string[];
   /** Undefined for the patch night, or if no plan is needed. */
@@ -107,6 +105,8 @@ export interface Maintenance {
   readonly downAtRest: readonly Loss[];
   /** Groups that are on another host or member at the end than at the start. */
   readonly displaced: readonly { readonly group: string; readonly host: string }[];
+  /** Whether no domain controller runs while an element is off. */
+  readonly lacksDomain: boolean;
   /** Whether the load balancer has moved virtual machines. */
   readonly isBalanced: boolean;
   /** Whether the run had too many events to be simulated to its end. */
@@ -118,7 +118,14 @@ export interface Maintenance {
 /** The part of a plan that says why it is impossible. */
 export interface PlanObstacles extends Pick<
   Maintenance,
-  'isPossible' | 'downAtRest' | 'breakdowns' | 'refusedDrains' | 'interrupted' | 'isCutOff'
+  | 'isPossible'
+  | 'isPatchNight'
+  | 'applicationsOff'
+  | 'downAtRest'
+  | 'breakdowns'
+  | 'refusedDrains'
+  | 'interrupted'
+  | 'isCutOff'
 > {
   readonly steps: readonly HostUpdate[];
 }
@@ -136,6 +143,7 @@ export interface MaintenanceRun extends Pick<
   | 'refusedDrains'
   | 'leftOutGuests'
   | 'dataAtRisk'
+  | 'applicationsOff'
 > {
   readonly run: Run;
   readonly updates: readonly PlannedUpdate[];

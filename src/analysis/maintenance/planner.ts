@@ -1,4 +1,4 @@
-/** Makes a plan: simulates it from each start, tries second failures during it, and returns the worst. */
+/** Makes a plan: simulates it from each start, takes the worst, and tries second failures during it. */
 import type { Cluster } from '../../model/cluster';
 import { allGroups } from '../../model/guest-clusters';
 import { applicationsOffByDesign, memberOutagesIn } from '../../run/applications';
@@ -7,20 +7,21 @@ import { totalDuration } from '../../run/outages';
 import { endState, type ClusterState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { distinct, largestFirstBy, present } from '../../util/arrays';
-import { mapProgress } from '../../util/slices';
 import type { Service } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
 import { leftOpen, untestedAmong } from '../failures/untested';
 import type { Progress, Work } from '../progress';
+import { lacksDomainAt } from './domain';
 import { driveRiskOf } from './drive-failure';
-import { waitingFor, type OutagePeriod } from './interruptions';
+import type { OutagePeriod } from './interruptions';
 import { missedRtosIn } from './missed-targets';
 import { isGoodPlan } from './obstacles';
 import { compareStarts } from './other-start';
 import type { Maintenance, MaintenanceRequest, MaintenanceRun, MaintenanceRuns, MaintenanceStep } from './plan';
 import { countServices, simulateMaintenance } from './plan-runs';
+import { withSecondFailures } from './risks';
 import { savePeriodsIn, saveTimeBetween } from './save-time';
-import { SecondFailures, type StepRisks } from './second-failure';
+import type { StepRisks } from './second-failure';
 import type { HostUpdate } from './step';
 import { effectWithoutPlan } from './without-plan';
 
@@ -38,33 +39,40 @@ export function* planMaintenance(
   request: MaintenanceRequest,
   simulator = new FailureSimulator(cluster),
 ): Generator<Progress, Maintenance, undefined> {
-  return yield* planOfMaintenanceRuns(simulator, yield* simulateMaintenance(cluster, request, simulator));
+  return yield* draftPlan(simulator, yield* simulateMaintenance(cluster, request, simulator)).complete();
 }
 
 /** What needs caution in a possible plan, the gravest first. */
 function cautionsOf(cluster: Cluster, plan: Maintenance): readonly number[] {
-  const { missedRtos, interrupted, steps } = plan;
-  const withoutReserve = steps.filter(({ risk }) => risk);
-  return [Number(!isGoodPlan(cluster, plan)), missedRtos.length, countServices(interrupted), withoutReserve.length];
+  return [Number(!isGoodPlan(cluster, plan)), plan.missedRtos.length, countServices(plan.interrupted)];
 }
 
-/** Returns the worst plan of some runs. Second failures only decide between possible plans. */
-export function* planOfMaintenanceRuns(simulator: FailureSimulator, runs: MaintenanceRuns): Work<Maintenance> {
-  const complete = (simulated: MaintenanceRun, index: number): Work<Maintenance> =>
-    mapProgress(planOfRun(simulator, simulated), ({ done, total }) => ({
-      done: ((runs.length + index) * total) / 2 + done,
-      total: runs.length * total,
-    }));
+/** A plan whose steps and times are final. Its second failures take most of the time. */
+export interface PlanDraft {
+  readonly plan: Maintenance;
+  /** Tries the second failures. */
+  complete(): Work<Maintenance>;
+}
+
+/** Returns the worst plan of some runs. */
+export function draftPlan(simulator: FailureSimulator, runs: MaintenanceRuns): PlanDraft {
   const [first, second] = runs;
-  const firstPlan = yield* complete(first, 0);
-  if (!second) return countedFromStart(firstPlan);
-  const secondPlan = first.isPossible ? yield* complete(second, 1) : undefined;
-  const ofFirst = { run: first.run, updates: firstPlan.steps };
-  const ofSecond = { run: second.run, updates: secondPlan?.steps ?? second.updates };
+  const ofFirst = planOfRun(simulator, first);
+  const ofSecond = second && first.isPossible ? planOfRun(simulator, second) : undefined;
   const byCautions = largestFirstBy((plan: Maintenance) => cautionsOf(simulator.cluster, plan));
-  if (secondPlan && byCautions(secondPlan, firstPlan) < 0)
-    return { ...countedFromStart(secondPlan), otherStart: compareStarts(simulator, ofSecond, ofFirst) };
-  return { ...countedFromStart(firstPlan), otherStart: compareStarts(simulator, ofFirst, ofSecond) };
+  const isSecondWorse = second && ofSecond && byCautions(ofSecond, ofFirst) < 0;
+  const [shown, other] = isSecondWorse ? [second, first] : [first, second];
+  const plan = {
+    ...(isSecondWorse ? ofSecond : ofFirst),
+    otherStart: other && compareStarts(simulator, shown, other),
+  };
+  const tried: MaintenanceRuns = other && first.isPossible ? [shown, other] : [shown];
+  return {
+    plan: countedFromStart(plan),
+    *complete() {
+      return countedFromStart(yield* withSecondFailures(simulator, plan, tried));
+    },
+  };
 }
 
 /** Converts the times of a run to those of its plan. The outage of a role that starts late stays at the beginning. */
@@ -108,30 +116,26 @@ function untestedIn(
   );
 }
 
-/** Completes the run of a plan with its second failures. The times are still those of the run. */
-function* planOfRun(
-  simulator: FailureSimulator,
-  { run, updates, ...found }: MaintenanceRun,
-): Generator<Progress, Maintenance, undefined> {
-  const { cluster } = simulator;
-  const hostCount = updates.length + found.refusedDrains.length;
-  const secondFailures = new SecondFailures(simulator, run);
-  const saves = savePeriodsIn(cluster, run);
-  const steps: MaintenanceStep[] = [];
-  for (const update of updates) {
-    const work = secondFailures.risksOf(update, waitingFor(update, cluster, run, updates, found.breakdowns));
-    const progress = { done: steps.length, total: 2 * hostCount };
-    yield progress;
-    const risks = yield* mapProgress(work, () => progress);
-    steps.push({
-      ...update,
-      ...risks,
-      driveRisk: driveRiskOf(cluster, run, update),
-      savingInDrain: saveTimeBetween(saves, update.from_ms, update.drained_ms),
-      savingInReturn: saveTimeBetween(saves, update.booted_ms, update.returned_ms),
-    });
-  }
+function isWitnessOff({ events }: Run, { started_ms, measures }: HostUpdate): boolean {
+  const last = events.findLast(
+    ({ subject, to, time_ms }) => subject.kind === 'witness' && !subject.cluster && to && time_ms < started_ms,
+  );
+  return last?.to === 'failed' && !measures.removesWitness && !measures.stopsCluster;
+}
 
+/** The times are still those of the run. */
+function planOfRun(simulator: FailureSimulator, { run, updates, ...found }: MaintenanceRun): Maintenance {
+  const { cluster } = simulator;
+  const saves = savePeriodsIn(cluster, run);
+  const steps = updates.map((update): MaintenanceStep => ({
+    ...update,
+    risk: undefined,
+    repairRisk: undefined,
+    isWitnessOff: isWitnessOff(run, update),
+    driveRisk: driveRiskOf(cluster, run, update),
+    savingInDrain: saveTimeBetween(saves, update.from_ms, update.drained_ms),
+    savingInReturn: saveTimeBetween(saves, update.booted_ms, update.returned_ms),
+  }));
   const outagesOf = memberOutagesIn(cluster, run);
   const downAtRest = simulator.atRest.lost;
   // An RTO does not hold for the stop that was asked for.
@@ -139,6 +143,7 @@ function* planOfRun(
   const stopped = distinct(found.interrupted.filter(({ waitsForHost }) => waitsForHost).map(({ service }) => service));
   return {
     ...found,
+    hasSecondFailures: false,
     otherStart: undefined,
     steps,
     applications: cluster.applications.all
@@ -157,6 +162,7 @@ function* planOfRun(
     displaced: displacedIn(cluster, simulator.stateBefore(found), run).filter(
       ({ group }) => !downAtRest.some(({ service }) => service.group?.name === group),
     ),
+    lacksDomain: updates.some(({ started_ms }) => lacksDomainAt(run.events, started_ms - 1)),
     isBalanced: run.events.some(({ code, time_ms }) => code === 'load_balancing' && time_ms >= found.start_ms),
     isCutOff: run.bounded,
     actions: run.input.actions,

@@ -8,8 +8,8 @@ import { canContinueOn } from '../../model/processors';
 import { nameInSlot } from '../../run/input';
 import { sumBy } from '../../util/arrays';
 import { freeMemoryIn, groupMemoryMb, ownerIn } from '../placement/snapshot';
-import type { Measures } from './measures';
-import type { MemoryMove } from './memory-moves';
+import type { Measures, MemoryMove } from './measures';
+import { performGuestSteps, relieveMembers, startsAfter } from './member-relief';
 import { runsMachines, tryMove } from './moves';
 import { perform, type PlanRun } from './plan-run';
 import type { HostUpdate } from './step';
@@ -43,11 +43,7 @@ function waitUntilServing(cluster: Cluster, run: PlanRun, group: Group, nlbHosts
   run.wait(() => countNlbHosts(cluster, run) >= nlbHosts);
 }
 
-/** Moves a role by a quick migration, or else shuts it down, moves it and starts it. No role is restarted under the files of others. */
-export function tryOfflineMove(cluster: Cluster, run: PlanRun, group: Group, target?: ClusterNode): boolean {
-  if (!needsRestartToMove(cluster, run, group, target)) return tryMove(run, group, ['quick'], target);
-  if (servesFiles(cluster, group)) return false;
-  const to = run.targetOfMove(group, target?.name);
+function restartOn(cluster: Cluster, run: PlanRun, group: Group, to: ClusterNode): boolean {
   const presentBefore = countNlbHosts(cluster, run);
   stopTogether(run, [group]);
   const hasMoved = tryMove(run, group, ['quick'], to);
@@ -56,25 +52,48 @@ export function tryOfflineMove(cluster: Cluster, run: PlanRun, group: Group, tar
   return hasMoved;
 }
 
-export function tryAnyMove(cluster: Cluster, run: PlanRun, group: Group, target?: ClusterNode): boolean {
-  return tryMove(run, group, ['live'], target) || tryOfflineMove(cluster, run, group, target);
+/** Moves a role by a quick migration, or else shuts it down, moves it and starts it. No role is restarted under the files of others. */
+export function tryOfflineMove(
+  cluster: Cluster,
+  run: PlanRun,
+  { guests }: Measures,
+  group: Group,
+  target?: ClusterNode,
+): boolean {
+  const needsRestart = needsRestartToMove(cluster, run, group, target);
+  const to = run.targetOfMove(group, target?.name);
+  if (!to || (needsRestart && servesFiles(cluster, group))) return false;
+  const relief = relieveMembers(cluster, run, guests, machinesOf(group));
+  const hasMoved = needsRestart ? restartOn(cluster, run, group, to) : tryMove(run, group, ['quick'], target);
+  performGuestSteps(run, startsAfter(relief));
+  return hasMoved;
+}
+
+export function tryAnyMove(
+  cluster: Cluster,
+  run: PlanRun,
+  measures: Measures,
+  group: Group,
+  target?: ClusterNode,
+): boolean {
+  return tryMove(run, group, ['live'], target) || tryOfflineMove(cluster, run, measures, group, target);
 }
 
 /**
- * Performs planned moves one after the other, unless the load balancer has made them needless or impossible. A plain drain
- * restarts nothing for them. Returns those that were made.
+ * Performs planned moves one after the other, unless the load balancer has made them needless or impossible.
+ * Returns those that were made.
  */
 export function performMoves(
   cluster: Cluster,
   run: PlanRun,
-  { isPlainDrain }: Measures,
+  measures: Measures,
   moves: readonly MemoryMove[],
 ): readonly MemoryMove[] {
   return moves.filter(({ group, from, to }) => {
     const freeMb = freeMemoryIn(cluster, run.state).find(({ node }) => node === to)?.mb ?? 0;
     if (ownerIn(run.state, group) !== from.key || freeMb < groupMemoryMb(group)) return false;
-    const restarts = !isPlainDrain && needsRestartToMove(cluster, run, group, to);
-    return restarts ? tryOfflineMove(cluster, run, group, to) : tryMove(run, group, ['live'], to);
+    const restarts = measures.kinds.has('manual_moves') && needsRestartToMove(cluster, run, group, to);
+    return restarts ? tryOfflineMove(cluster, run, measures, group, to) : tryMove(run, group, ['live'], to);
   });
 }
 

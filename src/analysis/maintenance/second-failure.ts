@@ -14,7 +14,7 @@ import type { Service } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
 import { ownerIn } from '../placement/snapshot';
 import { withOwners } from '../variants/with-owners';
-import { leavingNodes } from './measures';
+import { leavingNodes, type Measures } from './measures';
 import { second_ms } from './plan-run';
 import type { HostUpdate } from './step';
 
@@ -112,6 +112,13 @@ function isProved(proof: SurvivalProof, fault: Fault): boolean {
   const largest = nodes.flatMap(({ groups }) => groups).filter((one) => one.needsMb === largestMb.get(one.nodes));
   const impacts = proof.impactsOf([fault]);
   return largest.every((group) => proof.alwaysPlaces(group, impacts));
+}
+
+function onlyTakesNodesDown(measures: Measures): boolean {
+  const { equipment, switchovers, givesVotes, takesVotes, removesWitness, nodes } = measures;
+  return (
+    nodes.length === 1 && !removesWitness && [...equipment, ...switchovers, ...givesVotes, ...takesVotes].length === 0
+  );
 }
 
 /** Finds the risks of the steps of one plan. Call `risksOf` for the steps in their order. */
@@ -236,7 +243,7 @@ export class SecondFailures {
     const own = this.#nodesOf(step);
     const away = at_ms < step.started_ms ? this.#offIn(step) : [];
     // The proof knows only the design, without the other measures of a plan.
-    const proof = step.measures.isPlainDrain ? this.#proofAt(at_ms, away) : undefined;
+    const proof = onlyTakesNodesDown(step.measures) ? this.#proofAt(at_ms, away) : undefined;
     const isSuspect = ({ name }: Fault): number => Number(this.#suspects.includes(name));
     const others = this.#nodes.filter((node) => !own.includes(node));
     const found: Critical[] = [];

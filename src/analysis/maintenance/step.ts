@@ -2,8 +2,8 @@
 import type { ClusterNode, Group } from '../../model/elements';
 import type { TimedAction } from '../../run/input';
 import type { Loss } from '../failures/losses';
-import type { Measures, StopTarget } from './measures';
-import type { MemoryMove } from './memory-moves';
+import type { Measures, MemoryMove, StopTarget } from './measures';
+import type { GuestStep } from './member-relief';
 
 /** A virtual machine that leaves a host before the host is updated. */
 export interface MaintenanceMove {
@@ -19,6 +19,9 @@ export interface GroupMove {
   readonly group: string;
   readonly to: string;
 }
+
+/** What an administrator does before the drain of a host, before its failback, and when it is back. */
+export type GuestSteps = Readonly<Record<'before' | 'beforeFailback' | 'after', readonly GuestStep[]>>;
 
 /** The work on one element in the run. What is said of a host holds for all nodes that are shut down for it. Times are in ms. */
 export interface HostUpdate {
@@ -72,6 +75,7 @@ export interface HostUpdate {
   readonly memoryMoves: readonly MemoryMove[];
   /** The moves that undo them when the host is back. */
   readonly movesBack: readonly MemoryMove[];
+  readonly guestSteps: GuestSteps;
   /** Why it is resumed without failback: its storage has an outdated copy of a disk, or the witness of a guest cluster does not vote yet. */
   readonly noFailback: 'outdated_copy' | 'guest_witness' | undefined;
 }

@@ -78,10 +78,10 @@ function returnToOwners(run: PlanRun, owners: readonly RoleOnNode[]): void {
 }
 
 /** A paused node takes and starts no role. One that the design has as paused is resumed for the start only. */
-function startOnOwners(cluster: Cluster, run: PlanRun, { isPlainDrain }: Measures, together: StoppedTogether): void {
+function startOnOwners(cluster: Cluster, run: PlanRun, { kinds }: Measures, together: StoppedTogether): void {
   const { targets } = together;
   const owners = groupsAmong(targets).map((group) => [group, together.owners.get(group) ?? ''] as const);
-  const movingBack = isPlainDrain ? [] : rolesToMoveBack(cluster, run, together);
+  const movingBack = kinds.has('manual_moves') ? rolesToMoveBack(cluster, run, together) : [];
   const nodes = distinct([...owners, ...movingBack].flatMap(([group, owner]) => [owner, ownerOf(run.state, group)]));
   const paused = nodes.filter((node) => run.state.get('node', node, 'state') === 'paused').map(writeName);
   perform(

@@ -99,7 +99,7 @@ function resumeActions(
   failsBack: boolean,
 ): readonly TimedAction[] {
   const option = failsBack ? 'failback' : 'no_failback';
-  if (measures.stopsCluster || (measures.isPlainDrain && !profile.drains)) return [];
+  if (measures.stopsCluster || (!measures.kinds.has('manual_moves') && !profile.drains)) return [];
   return leavingNodes(measures).map(({ name }) =>
     actionAt(time_ms, `resume node ${writeName(name)}${profile.drains ? ` ${option}` : ''}`),
   );
@@ -147,17 +147,12 @@ function resumeWhen(
 }
 
 /**
- * A host stays paused until its failback is safe for guest clusters and replicas. After a plain drain it does not wait for
+ * A host stays paused until its failback is safe for guest clusters and replicas. Without moves by hand it does not wait for
  * replicas, nor while a role is off that may need it: it is resumed without failback instead.
  */
-export function startAndResume(
-  cluster: Cluster,
-  run: PlanRun,
-  departure: DrainedHost,
-  boot: Boot,
-  guests: readonly GuestCluster[],
-): Resumption {
+export function startAndResume(cluster: Cluster, run: PlanRun, departure: DrainedHost, boot: Boot): Resumption {
   const { from_ms, measures } = departure;
+  const guests = measures.guests?.clusters.filter((guest) => guest.kind === 'guest_cluster') ?? [];
   const resumeAtOnce = (noFailback?: HostUpdate['noFailback']): Resumption => {
     run.perform([...boot.starts, ...resumeActions(cluster, measures, boot.booted_ms, !noFailback)]);
     return { resumed_ms: boot.booted_ms, noFailback };
@@ -165,7 +160,7 @@ export function startAndResume(
   const isSafe = (): boolean =>
     guests.length === 0 || !risksGuestQuorum(cluster, guests, departure, eventsSince(run, from_ms));
   const isOutdated = (): boolean => leavingNodes(measures).some((host) => hasOutdatedCopy(cluster, run.state, host));
-  if (!measures.isPlainDrain) return resumeWhen(cluster, run, departure, boot, () => !isOutdated());
+  if (measures.kinds.has('manual_moves')) return resumeWhen(cluster, run, departure, boot, () => !isOutdated());
   if (isOutdated()) return resumeAtOnce('outdated_copy');
   if (!cluster.profile.drains || isSafe()) return resumeAtOnce();
   const ofHosts = eventsSince(run, from_ms).filter(({ subject }) => subject.cluster === undefined);

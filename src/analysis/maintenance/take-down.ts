@@ -1,4 +1,4 @@
-/** Takes an element out of service in the run of a plan: keep quorum, stop, switch over, move, shut down. */
+/** Takes an element out of service in the run of a plan: prepare the guests, keep quorum, stop, switch over, move, shut down. */
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { isOtherRole, type ClusterNode, type Group } from '../../model/elements';
@@ -14,6 +14,7 @@ import { lossFor, type Loss } from '../failures/losses';
 import { findService } from '../failures/services';
 import { groupMemoryMb } from '../placement/snapshot';
 import { targetsStoppedAfterMoves } from './domain';
+import { prepareGuests } from './guest-steps';
 import { leavingNodes, type Measures, type Stop } from './measures';
 import { isOn, machineNames, movesOf, preemptedIn, runsMachines, tryMove } from './moves';
 import { needsRestartToMove, performMoves, tryAnyMove, tryOfflineMove } from './role-moves';
@@ -71,50 +72,46 @@ function groupsOn({ groups }: Cluster, { state }: PlanRun, hosts: readonly Clust
   return groups.all.filter((group) => isOn(state, group, hosts));
 }
 
-/**
- * A drain saves virtual machines of low priority, and leaves those behind that cannot move live. If the plan names the targets of
- * its moves, no live migration is left to the drain.
- */
+/** A drain saves virtual machines of low priority, and leaves those behind that cannot move live. */
 function moveAheadOfDrain(
   cluster: Cluster,
   run: PlanRun,
   groups: readonly Group[],
   measures: Measures,
 ): readonly Group[] {
-  const namesTargets = measures.moves.length > 0;
   return groups.filter((group) => {
     if (!runsMachines(run, group)) return false;
     const isLow = priorities[group.values.priority] < liveFromPriority;
-    if ((isLow || namesTargets) && tryMove(run, group, ['live'])) return true;
+    if (isLow && tryMove(run, group, ['live'])) return true;
     const isLeftBehind = cluster.profile.drains && run.whyLeftBehind(group) !== undefined;
-    return (isLeftBehind || needsRestartToMove(cluster, run, group)) && tryOfflineMove(cluster, run, group);
+    return (isLeftBehind || needsRestartToMove(cluster, run, group)) && tryOfflineMove(cluster, run, measures, group);
   });
 }
 
 /** Moves the groups of a host to others. Returns those that were moved one by one. */
 function drain(cluster: Cluster, run: PlanRun, host: ClusterNode, measures: Measures): readonly Group[] {
-  const { isPlainDrain } = measures;
+  const movesByHand = measures.kinds.has('manual_moves');
   const { drains } = cluster.profile;
   const own = groupsOn(cluster, run, [host]);
   const running = own.filter((group) => runsMachines(run, group));
   const replicated = replicatedGroups(cluster, run.state, own);
-  if (!isPlainDrain && run.poolRefusesDrain(host))
-    return own.filter((group) => isOn(run.state, group, [host]) && tryAnyMove(cluster, run, group));
+  if (movesByHand && run.poolRefusesDrain(host))
+    return own.filter((group) => isOn(run.state, group, [host]) && tryAnyMove(cluster, run, measures, group));
   // Before Windows Server 2012, nodes cannot be drained, and a second live migration is refused.
   const movedLive =
     !drains && hasLiveMigration(cluster) ? running.filter((group) => tryMove(run, group, ['live'])) : [];
-  const movedAhead = isPlainDrain ? [] : moveAheadOfDrain(cluster, run, groupsOn(cluster, run, [host]), measures);
+  const movedAhead = movesByHand ? moveAheadOfDrain(cluster, run, groupsOn(cluster, run, [host]), measures) : [];
   perform(run, [`${drains ? 'drain' : 'stop'} node ${writeName(host.name)}`]);
   run.wait(() => !run.isBeingEmptied(host));
   run.wait(() => replicated.every((group) => isGroupOnline(run.state, group)));
   waitForGroups(run, own);
-  if (!isPlainDrain) run.waitForDomain();
+  if (movesByHand) run.waitForDomain();
   return [...movedLive, ...movedAhead];
 }
 
 /** Pauses all nodes before anything moves, so that no role moves twice. */
 function pauseNodes(run: PlanRun, measures: Measures): void {
-  if (measures.isPlainDrain || measures.stopsCluster) return;
+  if (!measures.kinds.has('manual_moves') || measures.stopsCluster) return;
   const active = leavingNodes(measures).filter(({ name }) => run.state.get('node', name, 'state') === 'up');
   perform(
     run,
@@ -122,7 +119,10 @@ function pauseNodes(run: PlanRun, measures: Measures): void {
   );
 }
 
-type Departure = Omit<DrainedHost, 'host' | 'measures' | 'from_ms' | 'drained_ms' | 'preempted' | 'stoppedFirst'>;
+type Departure = Omit<
+  DrainedHost,
+  'host' | 'measures' | 'from_ms' | 'drained_ms' | 'preempted' | 'stoppedFirst' | 'guestSteps'
+>;
 
 function unclusteredOn({ virtualMachines }: Cluster, measures: Measures): readonly string[] {
   const keys = leavingNodes(measures).map(({ key }) => key);
@@ -154,7 +154,7 @@ function emptyNodes(cluster: Cluster, run: PlanRun, measures: Measures, lastStop
   const roles = own.filter((group) => isOtherRole(group) && isGroupOnline(state, group));
 
   switchOver(run, measures.switchovers);
-  const failovers = measures.isPlainDrain ? failOverDatabases(run, roles) : [];
+  const failovers = measures.kinds.has('prevention') ? [] : failOverDatabases(run, roles);
   const memoryMoves = performMoves(cluster, run, measures, measures.moves);
   const waiting = own.filter((group) => isOn(state, group, hosts));
   const movedWithDomain = lastStops.length > 0 ? moveWhileDomainRuns(run, waiting) : [];
@@ -212,6 +212,7 @@ function switchOff({ name }: Cluster, run: PlanRun, measures: Measures): void {
 export function takeDown(cluster: Cluster, run: PlanRun, measures: Measures): DrainedHost {
   const from_ms = run.nextAction_ms;
   const firstEvent = run.events.length;
+  const { guestSteps, movesAhead } = prepareGuests(cluster, run, measures);
   // What is stopped can have the witness.
   keepQuorum(run, measures);
   const last = targetsStoppedAfterMoves(cluster, measures);
@@ -223,6 +224,8 @@ export function takeDown(cluster: Cluster, run: PlanRun, measures: Measures): Dr
   switchOff(cluster, run, measures);
   return {
     ...departure,
+    moves: [...movesAhead, ...departure.moves],
+    guestSteps,
     host: measures.element.name,
     measures,
     from_ms,

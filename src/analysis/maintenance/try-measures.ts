@@ -1,8 +1,8 @@
 /** Simulates the measures for one element, and reads from the run what they leave unsolved. */
 import type { Cluster } from '../../model/cluster';
 import { shouldRun } from '../../model/owners';
-import { dataLossIn } from '../../run/data-loss';
-import { subjectKey, type Outage, type Run, type Subject } from '../../run/trace';
+import type { ClusterState } from '../../run/state';
+import { subjectKey, type Outage, type Run } from '../../run/trace';
 import { unique } from '../../util/arrays';
 import { lossFor, longestObstacle } from '../failures/losses';
 import { findService, type Service } from '../failures/services';
@@ -10,7 +10,6 @@ import { ownerIn } from '../placement/snapshot';
 import { isClusterStop } from '../result/quorum-loss';
 import { withOwners } from '../variants/with-owners';
 import { withNodeValues } from '../variants/with-values';
-import { lacksDomainAt } from './domain';
 import type { Measures, Stop, StopTarget } from './measures';
 import { settledRun, type PlanRun } from './plan-run';
 import type { DrainedHost } from './step';
@@ -24,16 +23,8 @@ export interface MeasuresResult {
   readonly drained: DrainedHost;
   /** Whether the cluster stops without an order, or refuses a change of its quorum. */
   readonly losesQuorum: boolean;
-  readonly losesData: boolean;
-  /** The names of the nodes that drop out of the cluster without being shut down. */
-  readonly lostNodes: readonly string[];
   /** What is down without having been stopped. */
   readonly down: readonly Stop[];
-  /** The services and applications that are off, whether they were stopped or not. */
-  readonly off: readonly Subject[];
-  readonly lacksDomain: boolean;
-  /** The outages that end by themselves. */
-  readonly interruptions: number;
 }
 
 /** A guest cluster is stopped by its roles. An NLB cluster stops with its members. */
@@ -74,15 +65,10 @@ export function tryMeasures(cluster: Cluster, run: PlanRun, measures: Measures, 
     run,
     drained,
     losesQuorum: events.some((event) => isClusterStop(event) || (event.kind === 'quorum' && event.code === 'refused')),
-    losesData: dataLossIn({ events }).length > 0,
-    lostNodes: events.filter(({ code }) => code === 'removed').map(({ subject }) => subject.name),
     down: unique(
       lasting.filter(({ target }) => !stopped.has(target)),
       ({ target }) => subjectKey(target),
     ),
-    off: open.map(({ subject }) => subject),
-    lacksDomain: lacksDomainAt(events, Infinity),
-    interruptions: caused.length - open.length,
   };
 }
 
@@ -92,7 +78,7 @@ export type Prober = (measures: Measures) => MeasuresResult;
 const ampleMemory = 2 ** 50;
 
 /** Tries measures on the current placement with ample memory, so that a lack of memory hides no other cause. */
-export function proberOf(cluster: Cluster, { state }: PlanRun, work_ms: number): Prober {
+export function proberOf(cluster: Cluster, state: ClusterState, work_ms: number): Prober {
   const placed = withOwners(cluster, (group) => cluster.nodes.get(ownerIn(state, group)));
   const ample = withNodeValues(placed, ({ values }) => ({ ...values, memory: ampleMemory }));
   return (measures) => tryMeasures(cluster, settledRun(ample, 0), measures, work_ms);

@@ -12,7 +12,9 @@ export function verdictForMaintenance(
   questions: readonly AskedQuestion[],
 ): Verdict {
   const isEmpty = plan.isPossible && plan.steps.length === 0;
-  const result = isEmpty ? 'nothing_judged' : gravestResult(!plan.isPossible, !isGoodPlan(cluster, plan));
+  const found = gravestResult(!plan.isPossible, !isGoodPlan(cluster, plan));
+  // A second failure can only add a reservation.
+  const result = isEmpty || (found === 'holds' && !plan.hasSecondFailures) ? 'nothing_judged' : found;
   const untested = plan.untested.map(({ faults }) => `the work on ${formatList(faults.map(({ name }) => name))}`);
   return createVerdict([cluster], { result, isCutShort: plan.isCutOff, questions, untested });
 }

@@ -3,14 +3,13 @@ import type { Cluster } from '../../model/cluster';
 import { machinesWithoutHost } from '../../model/unclustered';
 import { subjectKey } from '../../run/trace';
 import { distinct } from '../../util/arrays';
-import { mapProgress } from '../../util/slices';
 import { FailureSimulator } from '../failures/simulator';
-import { waitingFor } from '../maintenance/interruptions';
 import { missedRtosIn } from '../maintenance/missed-targets';
 import { isGoodPlan } from '../maintenance/obstacles';
 import type { Maintenance, MaintenanceRequest, MaintenanceRun } from '../maintenance/plan';
 import { simulateMaintenance } from '../maintenance/plan-runs';
-import { SecondFailures, isUnacceptable } from '../maintenance/second-failure';
+import { risksIn } from '../maintenance/risks';
+import { isUnacceptable } from '../maintenance/second-failure';
 import { cautiousCluster } from './cautious-cluster';
 import { openQuestions } from './open-questions';
 import type { Consequence, OpenQuestion } from './question';
@@ -23,15 +22,12 @@ function dependsOnSecondFailures(cluster: Cluster, plan: Maintenance): boolean {
   return isGoodPlan(cluster, plan) && (cluster.tolerates > 1 || mayLoseData);
 }
 
-function* findUnacceptableRisk(
-  simulator: FailureSimulator,
-  { run, updates, breakdowns }: MaintenanceRun,
-): Work<Consequence | undefined> {
-  const secondFailures = new SecondFailures(simulator, run);
-  for (const [done, update] of updates.entries()) {
-    const work = secondFailures.risksOf(update, waitingFor(update, simulator.cluster, run, updates, breakdowns));
-    const { risk } = yield* mapProgress(work, () => ({ done, total: updates.length }));
-    if (risk && isUnacceptable(simulator.cluster, risk)) return { kind: 'secondFailure', host: update.host, risk };
+function* findUnacceptableRisk(simulator: FailureSimulator, simulated: MaintenanceRun): Work<Consequence | undefined> {
+  const { updates } = simulated;
+  const risks = yield* risksIn(simulator, simulated, (done) => ({ done, total: updates.length }));
+  for (const [index, { host }] of updates.entries()) {
+    const risk = risks[index]?.risk;
+    if (risk && isUnacceptable(simulator.cluster, risk)) return { kind: 'secondFailure', host, risk };
   }
   return undefined;
 }

@@ -10,10 +10,10 @@ import { inlineLayout } from '../../diagram/layout/engine';
 import { withWindowsLineEnds } from '../../util/text';
 import { printedOutcome, formatJson, type CommandOutcome, type ExportCall, type OnProgress } from '../call';
 import { checkSource, errorsBeforeRun, readSource, refuseInputAsOutput, type LoadedDesign } from '../io/read';
-import { version } from '../version';
 import { runWithProgress, withOutputFile } from './common';
 import { scriptRefusal } from './script-refusal';
 import { notRunOutcome } from './verdicts';
+import { dateOfToday, originOn } from './origin';
 
 /** Returns the errors that prevent an export. A missing value does not: it is left out. */
 function errorsBeforeExport(checked: LoadedDesign): readonly Diagnostic[] {
@@ -24,10 +24,6 @@ function errorsBeforeExport(checked: LoadedDesign): readonly Diagnostic[] {
 
 const simulating = 'Failures';
 
-export function originOn(today: string): string {
-  return `Made with HA Cluster Designer ${version} on ${today}.`;
-}
-
 /** A file, and messages for standard error. */
 interface Exported {
   readonly content: string;
@@ -37,7 +33,7 @@ interface Exported {
 async function contentOf(checked: LoadedDesign, { to, growth }: ExportCall, onProgress: OnProgress): Promise<Exported> {
   if (to === 'json') return { content: formatJson(designToJson(checked.design.cluster)) };
   if (to === 'csv') return { content: machineCsv(checked.design) };
-  const today = new Date().toISOString().slice(0, 10);
+  const today = dateOfToday();
   if (to === 'runbook')
     return { content: runWithProgress(writeRunbook(checked.design.cluster, originOn(today)), simulating, onProgress) };
   if (to !== 'powershell') return { content: await reportText(checked, to, today, onProgress, growth) };

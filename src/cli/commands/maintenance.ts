@@ -1,23 +1,32 @@
 /** `hacluster maintenance`: plans the work on some elements, or the updates of all nodes. */
 import { blamedReason } from '../../analysis/failures/losses';
-import type { GuestStep } from '../../analysis/maintenance/guest-steps';
+import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
+import type { GuestStep } from '../../analysis/maintenance/member-relief';
 import type { MissedRto } from '../../analysis/maintenance/missed-targets';
 import type { OtherStart } from '../../analysis/maintenance/other-start';
 import type { Maintenance, MaintenanceStep, WithoutPlan } from '../../analysis/maintenance/plan';
-import { planMaintenance } from '../../analysis/maintenance/planner';
+import { simulateMaintenance } from '../../analysis/maintenance/plan-runs';
+import { draftPlan, planMaintenance } from '../../analysis/maintenance/planner';
 import { machineNames } from '../../analysis/maintenance/moves';
 import type { GroupMove, MaintenanceMove } from '../../analysis/maintenance/step';
 import { maintenanceQuestions } from '../../analysis/questions/maintenance';
 import { maintenanceTrial } from '../../analysis/remedies/trials/maintenance';
-import { maintenanceChecklist } from '../../interchange/export/checklist';
 import { maintenanceScenario } from '../../interchange/export/maintenance';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
-import { checklistWords } from '../../presentation/maintenance/checklist-words';
-import { instructionsOf } from '../../presentation/maintenance/instructions';
+import { maintenanceChecklist } from '../../presentation/maintenance/checklist';
+import { maintenanceScript } from '../../presentation/maintenance/script';
 import { maintenanceAssumptions } from '../../presentation/maintenance/sentences';
-import { maintenanceText, maintenanceCommandVerdict } from '../../presentation/maintenance/text';
+import { stepListOf, type WorkSteps } from '../../presentation/maintenance/step-list/list';
+import type { Task, TimedStep } from '../../presentation/maintenance/step-list/step';
+import {
+  earlyMaintenanceText,
+  maintenanceText,
+  maintenanceCommandVerdict,
+  type CompletePlan,
+} from '../../presentation/maintenance/text';
+import { deferred } from '../../presentation/printout';
 import { questionViews } from '../../presentation/questions/view';
 import {
   calculateAndOfferRemedies,
@@ -30,6 +39,7 @@ import { runToEnd } from '../../util/slices';
 import type { CommandOutcome, MaintenanceCall, OnProgress } from '../call';
 import { readSource, readToRun, refuseInputAsOutput } from '../io/read';
 import { namedJson, questionJson, runWithProgress, withOutputFile, assumptionsJson } from './common';
+import { dateOfToday, originOn } from './origin';
 import { checkMaintenanceNames, checkMaintenanceOptions, maintenanceRequestOf } from './maintenance-request';
 import { checkRemedyOptions, CommandRemedies } from './remedies';
 import { answerJson, verdictOutcome, notRunOutcome } from './verdicts';
@@ -52,7 +62,15 @@ function guestStepReport(step: GuestStep): object {
   return 'member' in step ? { action, vm: step.member } : { action, group: step.group.name, to: step.to };
 }
 
-function stepReport(cluster: Cluster, step: MaintenanceStep, start_ms: number): object {
+function textsOf(tasks: readonly Task[]): readonly string[] {
+  return tasks.map(({ text }) => text);
+}
+
+function instructionReport({ at_ms, text, reason, checks, waits }: TimedStep): object {
+  return { at_ms, text, reason, checks: textsOf(checks), waits: textsOf(waits) };
+}
+
+function stepReport({ context: { step }, down, back }: WorkSteps): object {
   const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, risk, driveRisk, guestSteps } = step;
   return {
     host,
@@ -64,7 +82,7 @@ function stepReport(cluster: Cluster, step: MaintenanceStep, start_ms: number): 
     resumed_ms,
     returned_ms,
     to_ms,
-    instructions: instructionsOf(cluster, step, start_ms).map(({ at_ms, text, reason }) => ({ at_ms, text, reason })),
+    instructions: [...down, ...back].map(instructionReport),
     moves: movesReport(step.moves, step.roleMoves),
     stuck: [...step.stuck, ...step.stuckRoles],
     moved_at_shutdown: movesReport(step.atShutdown, step.rolesAtShutdown),
@@ -122,21 +140,24 @@ function applicationReport({ name, ms, outages }: Maintenance['applications'][nu
   };
 }
 
-function withoutPlanReport({ stopsCluster, down, interrupted, dataAtRisk }: WithoutPlan): object {
+function withoutPlanReport({ stopsCluster, down, applicationsDown, interrupted, dataAtRisk }: WithoutPlan): object {
   return {
     stops_cluster: stopsCluster,
     down: down.map(namedJson),
+    applications_down: applicationsDown,
     interrupted: interrupted.map(namedJson),
     may_lose_data: dataAtRisk,
   };
 }
 
 function report(cluster: Cluster, plan: Maintenance): object {
-  const { steps, interrupted, breakdowns, isPossible } = plan;
+  const { interrupted, breakdowns, isPossible } = plan;
+  const { preparations, works } = stepListOf(cluster, plan);
   return {
     actions: plan.actions.map(({ time_ms, text }) => `${time_ms / 1000}s ${text}`),
     stopped: plan.stopped.map(({ name }) => name),
-    steps: steps.map((step) => stepReport(cluster, step, plan.start_ms)),
+    preparations: textsOf(preparations),
+    steps: works.map(stepReport),
     ...(plan.applications.length > 0 && {
       applications: plan.applications.map(applicationReport),
     }),
@@ -152,6 +173,15 @@ function report(cluster: Cluster, plan: Maintenance): object {
   };
 }
 
+function jsonOf(cluster: Cluster, { plan, questions }: CompletePlan, remedies: CommandRemedies): string {
+  return answerJson(maintenanceCommandVerdict(cluster, plan, questions), {
+    ...report(cluster, plan),
+    open_questions: questions.map(questionJson),
+    assumptions: assumptionsJson(cluster, maintenanceAssumptions(cluster, plan)),
+    ...remedies.json(),
+  });
+}
+
 function searchRemedies(call: MaintenanceCall, design: Design): OfferSearch {
   const trial = maintenanceTrial((cluster) => maintenanceRequestOf(call, cluster));
   return calculateAndOfferRemedies(design, trial, function* ({ design: { cluster } }) {
@@ -161,6 +191,9 @@ function searchRemedies(call: MaintenanceCall, design: Design): OfferSearch {
     return markedHeadline(maintenanceCommandVerdict(cluster, plan, questionViews(cluster, questions)));
   });
 }
+
+/** With fewer services, second failures take no noticeable time, and a terminal gets the marked answer first. */
+const minServicesToWait = 50;
 
 export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   checkMaintenanceOptions(call);
@@ -176,12 +209,13 @@ export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onP
   if (errors.length > 0) return notRunOutcome(format, documents[0]?.file ?? call.file, errors);
   checkMaintenanceNames(call, cluster);
   const request = maintenanceRequestOf(call, cluster);
-  const plan = runWithProgress(
-    planMaintenance(cluster, request),
-    call.of ? 'Plan for the work' : 'Plan for updates',
-    onProgress,
+  const name = call.of ? 'Plan for the work' : 'Plan for updates';
+  const simulator = new FailureSimulator(cluster);
+  const draft = draftPlan(
+    simulator,
+    runWithProgress(simulateMaintenance(cluster, request, simulator), name, onProgress),
   );
-  const isRed = !plan.isPossible;
+  const isRed = !draft.plan.isPossible;
   const search = isRed ? searchRemedies(call, design) : undefined;
   const remedies = new CommandRemedies(
     call,
@@ -189,23 +223,35 @@ export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onP
     onProgress,
   );
   if (call.apply !== undefined) return remedies.apply(call.apply, source);
-  const isAnswer = call.format === 'json' || call.format === 'text';
-  const questions = isAnswer ? questionViews(cluster, runToEnd(maintenanceQuestions(cluster, request, plan))) : [];
-  const verdict = maintenanceCommandVerdict(cluster, plan, questions);
-  const texts = {
-    json: () =>
-      answerJson(verdict, {
-        ...report(cluster, plan),
-        open_questions: questions.map(questionJson),
-        assumptions: assumptionsJson(cluster, maintenanceAssumptions(cluster, plan)),
-        ...remedies.json(),
-      }),
-    text: () => [...maintenanceText(cluster, plan, questions, citeLines(design)), ...remedies.text()],
-    scenario: () => maintenanceScenario(cluster, plan),
-    powershell: () => maintenanceChecklist(cluster, plan, checklistWords(cluster, plan)),
+  const completePlan = (): Maintenance => runWithProgress(draft.complete(), name, onProgress);
+  const complete = (): CompletePlan => {
+    const plan = completePlan();
+    return { plan, questions: questionViews(cluster, runToEnd(maintenanceQuestions(cluster, request, plan))) };
   };
+  const cite = citeLines(design);
+  const printed = (kind: 'html' | 'markdown'): string => {
+    const { plan, questions } = complete();
+    return maintenanceChecklist(cluster, plan, questions, { format: kind, origin: originOn(dateOfToday()) });
+  };
+  const texts = {
+    json: () => jsonOf(cluster, complete(), remedies),
+    text: () => [
+      deferred((isTerminal) =>
+        isTerminal && simulator.services.length >= minServicesToWait
+          ? earlyMaintenanceText(cluster, draft.plan, complete, cite)
+          : maintenanceText(cluster, complete(), cite),
+      ),
+      deferred(() => remedies.text()),
+    ],
+    scenario: () => maintenanceScenario(cluster, draft.plan),
+    powershell: () => maintenanceScript(cluster, completePlan()),
+    html: () => printed('html'),
+    markdown: () => printed('markdown'),
+  };
+  // Neither a second failure nor an open question keeps a plan from passing.
+  const verdict = maintenanceCommandVerdict(cluster, draft.plan, []);
   const outcome = verdictOutcome(texts[call.format](), verdict);
-  const isVerdictShown = isAnswer && call.output === undefined;
+  const isVerdictShown = (call.format === 'json' || call.format === 'text') && call.output === undefined;
   const stderr = verdict.passes || isVerdictShown ? '' : verdictLines(verdict);
   return withOutputFile({ ...outcome, stderr, ...(call.format === 'powershell' && { isFileText: true }) }, call.output);
 }

@@ -11,7 +11,7 @@ import { resultReport } from '../../presentation/result/result';
 import { timelineInSlices } from '../../presentation/timeline/view';
 import type { Run } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
-import { originOn } from './export';
+import { originOn } from './origin';
 
 export async function runHtml(design: Design, run: Run, asksForRemedies: boolean): Promise<string> {
   const { cluster } = design;

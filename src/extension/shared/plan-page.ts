@@ -24,7 +24,7 @@ import { isTextVisible, revealRange, sameUri } from './designs';
 import { onDidEditDesign } from './design-edits';
 import { UserError, guard, errorMessageOf } from './errors';
 import type { PlanningCalculation, PlanningContext } from './planning-tab';
-import { saveBeside } from './save';
+import { askForReportFile, isMarkdown, originOf, saveBeside, saveReportFile } from './save';
 import type { Services } from './services';
 
 /** How long to wait after an edit of the design, ms. */
@@ -70,6 +70,11 @@ async function performAction(
     case 'save':
       await saveBeside(uri, result, result.text);
       return;
+    case 'saveReport': {
+      const target = await askForReportFile(uri, result.suffix, 'Save Checklist');
+      if (target) await saveReportFile(target, isMarkdown(target) ? result.markdown : result.html);
+      return;
+    }
     case 'copy':
       await vscode.env.clipboard.writeText(result.text);
       vscode.window.setStatusBarMessage(result.summary, copiedTime_ms);
@@ -227,7 +232,8 @@ export function planPage(options: PlanPageOptions): StartPlan {
           const planned = lastEdit.then(() => {
             if (refusedTexts !== refusedBefore) return undefined;
             const own = host === undefined ? values : { ...values, order: [host] };
-            return server.request(planActionRequest, { uri: address, action, typed, texts, values: own });
+            const origin = originOf(services.version);
+            return server.request(planActionRequest, { uri: address, action, typed, texts, origin, values: own });
           });
           const performed = planned.then((result) => result && perform(result));
           lastEdit = planned.then((result) => (changesInput(result) ? performed : undefined)).catch(() => undefined);

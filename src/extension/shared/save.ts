@@ -42,27 +42,35 @@ async function askForFile(
   return vscode.window.showSaveDialog({ ...options, ...beside });
 }
 
-export function askForReportFile(design: vscode.Uri, suffix: string): Promise<vscode.Uri | undefined> {
+export function askForReportFile(
+  design: vscode.Uri,
+  suffix: string,
+  title = 'Save Report',
+): Promise<vscode.Uri | undefined> {
   const filters = { 'HTML page': ['html'], Markdown: ['md'] };
-  return askForFile(design, `${suffix}.html`, { title: 'Save Report', filters });
+  return askForFile(design, `${suffix}.html`, { title, filters });
 }
 
 export function askForRunbookFile(design: vscode.Uri): Promise<vscode.Uri | undefined> {
   return askForFile(design, 'runbook.md', { title: 'Save Runbook', filters: { Markdown: ['md'] } });
 }
 
-function isMarkdown({ path }: vscode.Uri): boolean {
+export function isMarkdown({ path }: vscode.Uri): boolean {
   return /\.(?:md|markdown)$/i.test(path);
+}
+
+function today(): string {
+  return new Date().toISOString().slice(0, 10);
+}
+
+/** Says what a document was made with, and when. */
+export function originOf(version: string): string {
+  return `Made with HA Cluster Designer ${version} on ${today()}.`;
 }
 
 /** Returns how a report for this file is written. */
 export function reportOptions(target: vscode.Uri, version: string): ReportOptions & { readonly date: string } {
-  const date = new Date().toISOString().slice(0, 10);
-  return {
-    date,
-    format: isMarkdown(target) ? 'markdown' : 'html',
-    origin: `Made with HA Cluster Designer ${version} on ${date}.`,
-  };
+  return { date: today(), format: isMarkdown(target) ? 'markdown' : 'html', origin: originOf(version) };
 }
 
 /** Shows an HTML report in a tab. It cannot load files. Its content security policy allows only the script that steps through a run. */

@@ -5,12 +5,14 @@ import { isPool } from '../../model/pools';
 import { availabilityGroupType, availabilityResourcesOf } from '../../model/replicas';
 import { workFunctions } from './checklist-work-functions';
 import { usedDefinitions } from './powershell/library';
+import { hasHyperVCmdlets } from './powershell/preamble';
 import { indented, literal, literals } from './powershell/text';
 
 const questions = String.raw`
 # Returns the word that was typed. Without a console, Read-Host fails or returns nothing.
-function Read-Answer([string] $Question, [string[]] $Words) {
+function Read-Answer([string] $Question, [string[]] $Words, [string[]] $Commands) {
     Write-Host $Question
+    foreach ($command in $Commands) { Write-Host "    $command" }
     foreach ($try in 1, 2, 3) {
         $typed = "$(Read-Host "Type $($Words -join ', ') or stop")".Trim()
         if ($Words -contains $typed) { return $typed }
@@ -19,8 +21,10 @@ function Read-Answer([string] $Question, [string[]] $Words) {
     throw 'The checklist was not told to continue.'
 }
 
-function Read-Step([string] $Node) {
-    Read-Answer "Next is $Node. Drain it, resume it after an interrupted run, or skip it?" 'drain', 'resume', 'skip'
+# Continues when a check finds nothing, or when the administrator accepts what it finds.
+function Confirm-Check([scriptblock] $Check, [string] $Found, [string] $Choice) {
+    do { $names = @(& $Check) }
+    while ($names -and (Read-Answer "$($Found): $($names -join ', '). $Choice" 'check', 'accept') -eq 'check')
 }
 
 function Get-OperatingSystem([string] $Node) {
@@ -32,7 +36,7 @@ function Get-OperatingSystem([string] $Node) {
 function Wait-Update([string] $Node) {
     if ($Node -eq $env:COMPUTERNAME) { Write-Warning "This window closes when $Node restarts. Then start the checklist again, skip the nodes that are done, and resume $Node." }
     $before = Get-OperatingSystem $Node
-    Read-Answer "Install the updates on $Node, and restart it. Answer when it is back." 'updated' | Out-Null
+    Read-Answer "Answer when $Node is back." 'updated' | Out-Null
     do {
         $now = Get-OperatingSystem $Node
         if ($before -and $now -and $now.LastBootUpTime.ToUniversalTime() -gt $before.LocalDateTime.ToUniversalTime()) { return }
@@ -61,67 +65,88 @@ function Wait-Node([string] $Node, [string[]] $States) {
 
 function Get-OnlineRole { Get-ClusterGroup | Where-Object State -eq 'Online' | ForEach-Object { $_.Name } }
 
-# Continues when these roles are online, or when the administrator accepts that they are not.
-function Wait-Role([string[]] $Roles) {
-    do {
+function Wait-Role([string[]] $Roles, [string[]] $Stopped) {
+    $find = {
         Wait-Check { Get-ClusterGroup | Where-Object State -eq 'Pending' | ForEach-Object { "$($_.Name) is pending." } }
         $online = @(Get-OnlineRole)
-        $down = @($Roles | Where-Object { $_ -and $online -notcontains $_ })
-    } while ($down -and (Read-Answer "No longer online: $($down -join ', '). Check again, or accept that?" 'check', 'accept') -eq 'check')
+        $Roles | Where-Object { $_ -and $online -notcontains $_ -and $Stopped -notcontains $_ }
+    }
+    Confirm-Check $find 'No longer online' 'Check again, or accept that?'
 }
 
-# Continues when only the expected roles run on a node, or when the administrator accepts that others stop with it.
+# With $MayFail, the plan expects roles that the drain cannot move. Microsoft only documents the drain of a node that is up.
+function Invoke-Drain([string] $Node, [switch] $MayFail) {
+    if ((Get-Node $Node).State -eq 'Down') { return }
+    if ((Get-Node $Node).State -eq 'Paused') { Resume-ClusterNode -Name $Node -Failback NoFailback | Out-Host }
+    try { Suspend-ClusterNode -Name $Node -Drain -Wait | Out-Host }
+    catch { if ($MayFail) { Write-Warning "$_" } else { throw } }
+    $found = Get-Node $Node
+    $hasEnded = $found.DrainStatus -eq 'Completed' -or ($MayFail -and $found.DrainStatus -eq 'Failed')
+    if ($found.State -ne 'Paused' -or -not $hasEnded) { throw "The drain of $Node is not completed. Do not restart it." }
+}
+
 function Wait-Drained([string] $Node, [string[]] $Expected) {
-    do {
-        $left = @(Get-ClusterGroup | Where-Object { "$($_.OwnerNode)" -eq $Node -and $_.State -ne 'Offline' -and $Expected -notcontains $_.Name } | ForEach-Object { $_.Name })
-    } while ($left -and (Read-Answer "Still on $($Node): $($left -join ', '). Move them and check again, or accept that they stop?" 'check', 'accept') -eq 'check')
+    if ((Get-Node $Node).State -eq 'Down') { return }
+    $find = { Get-ClusterGroup | Where-Object { "$($_.OwnerNode)" -eq $Node -and $_.State -ne 'Offline' -and $Expected -notcontains $_.Name } | ForEach-Object { $_.Name } }
+    Confirm-Check $find "Still on $Node" 'Move them and check again, or accept that they stop?'
+}
+
+# An interrupted run leaves nodes paused or down, or volumes offline. Only then may a problem be accepted.
+function Confirm-Begin([string[]] $Nodes) {
+    $problems = @(Get-Problem)
+    if (-not $problems) { return }
+    $traces = @(Get-ClusterNode | Where-Object { $Nodes -contains $_.Name -and $_.State -ne 'Up' }) + @(Get-ClusterSharedVolume | Where-Object State -eq 'Offline')
+    if (-not $traces) { throw "The work cannot begin. $problems" }
+    Read-Answer "$problems Accept that only if an earlier run of this checklist has caused all of it." 'accept' | Out-Null
 }
 
 function Get-Resource([string] $Type) {
     Get-ClusterResource | Where-Object { $_.ResourceType.Name -eq $Type -or "$($_.ResourceType)" -eq $Type }
 }`;
 
-/** Only SQL Server may move an availability group, and only it knows the state of the replicas (Microsoft, Upgrade availability group replicas). */
-function availabilityGroups({ guestClusters }: Cluster): string {
-  const inGuests = guestClusters.all.flatMap((guest) =>
-    guest.groups.flatMap(availabilityResourcesOf).map(({ name }) => `${name} on its primary in ${guest.name}`),
-  );
-  return String.raw`
+/** Only SQL Server may move an availability group (Microsoft, Upgrade availability group replicas). */
+const availabilityGroups = String.raw`
 function Get-AvailabilityGroup { Get-Resource ${literal(availabilityGroupType)} }
 
-function Get-Primary([string[]] $Nodes) { Get-AvailabilityGroup | Where-Object { $Nodes -contains "$($_.OwnerNode)" -and $_.State -ne 'Offline' } }
-
-# The cluster does not know the state of the replicas, so the administrator looks it up.
-function Wait-Synchronization {
-    $groups = @(Get-AvailabilityGroup | ForEach-Object { "$($_.Name) on $($_.OwnerNode)" })${inGuests.length > 0 ? ` + ${literals(inGuests)}` : ''}
-    if (-not $groups) { return }
-    Write-Host "Run this in SQL Server, for $($groups -join ', '):"
-    Write-Host '  SELECT r.replica_server_name, r.availability_mode_desc, DB_NAME(s.database_id), s.synchronization_state_desc'
-    Write-Host '  FROM sys.availability_replicas r LEFT JOIN sys.dm_hadr_database_replica_states s ON s.replica_id = r.replica_id;'
-    Read-Answer 'Wait until all databases are SYNCHRONIZED on synchronous replicas, and SYNCHRONIZING on asynchronous ones.' 'synchronized' | Out-Null
+function Request-Failover([string] $Name, [string] $Target) {
+    Read-Answer "Run this in SQL Server on $($Target):" 'done' "ALTER AVAILABILITY GROUP [$($Name.Replace(']', ']]'))] FAILOVER;" | Out-Null
 }
 
-# A drain must not move an availability group: only SQL Server may. $Targets has the new primaries of the plan.
-# With $OnlyTargets, other availability groups may keep their primary on these nodes.
-function Wait-Failover([string[]] $Nodes, [hashtable] $Targets = @{}, [switch] $OnlyTargets) {
-    Wait-Synchronization
-    while ($primary = Get-Primary $Nodes | Where-Object { -not $OnlyTargets -or $Targets.ContainsKey($_.Name) } | Select-Object -First 1) {
-        $target = if ($Targets.ContainsKey($primary.Name)) { $Targets[$primary.Name] } else { 'a synchronized secondary' }
-        $alter = "ALTER AVAILABILITY GROUP [$($primary.Name.Replace(']', ']]'))]"
-        if (-not $Targets.ContainsKey($primary.Name)) {
-            Write-Host 'If no secondary is SYNCHRONIZED, run this on the primary, for its own instance and that of a secondary, and wait until it is:'
-            Write-Host "  $alter MODIFY REPLICA ON 'instance' WITH (AVAILABILITY_MODE = SYNCHRONOUS_COMMIT);"
-        }
-        Read-Answer "$($primary.OwnerNode) has the primary of $($primary.Name). Run this in SQL Server on $($target): $alter FAILOVER;" 'done' | Out-Null
+function Wait-Failover([string] $Name, [string] $Target) {
+    while (Get-AvailabilityGroup | Where-Object { $_.Name -eq $Name -and "$($_.OwnerNode)" -ne $Target }) { Request-Failover $Name $Target }
+}
+
+function Wait-NoPrimary([string[]] $Nodes) {
+    while ($primary = Get-AvailabilityGroup | Where-Object { $Nodes -contains "$($_.OwnerNode)" -and $_.State -ne 'Offline' } | Select-Object -First 1) {
+        Write-Host "$($primary.OwnerNode) has the primary of $($primary.Name). If no secondary is SYNCHRONIZED, first run this on the primary, for its own instance and that of a secondary:"
+        Write-Host "    ALTER AVAILABILITY GROUP [$($primary.Name.Replace(']', ']]'))] MODIFY REPLICA ON 'instance' WITH (AVAILABILITY_MODE = SYNCHRONOUS_COMMIT);"
+        Request-Failover $primary.Name 'a synchronized secondary'
     }
 }`;
+
+/** Before 2012, only the cluster knows its virtual machines. */
+function runningMachines({ version }: Cluster): string {
+  const find = hasHyperVCmdlets(version)
+    ? `Get-ClusterNode | Where-Object { $Nodes -contains $_.Name -and $_.State -ne 'Down' } | ForEach-Object { Get-VM -ComputerName $_.Name } | Where-Object { 'Off', 'Saved' -notcontains $_.State } | ForEach-Object { $_.Name }`
+    : `Get-Resource 'Virtual Machine' | Where-Object { $Nodes -contains "$($_.OwnerNode)" -and $_.State -eq 'Online' } | ForEach-Object { "$($_.OwnerGroup)" }`;
+  return `
+function Get-RunningGuest([string[]] $Nodes) {
+    ${find}
 }
 
-const confirmReady = String.raw`
-function Confirm-Ready([string] $Node) {
-    $problems = @(Get-Problem) + @(Get-Primary $Node | ForEach-Object { "It has the primary of $($_.Name)." })
-    if ($problems) { throw "$Node is not drained. $problems" }
+function Wait-Stopped([string[]] $Nodes, [string[]] $Expected) {
+    $find = { Get-RunningGuest $Nodes | Where-Object { $Expected -notcontains $_ } }
+    Confirm-Check $find 'The plan does not expect these to run' 'Move them or shut them down and check again, or accept that they can be turned off?'
+}
+
+function Wait-Elsewhere([string[]] $Names, [string[]] $Nodes) {
+    $find = {
+        $elsewhere = @(Get-RunningGuest @(Get-ClusterNode | ForEach-Object { $_.Name } | Where-Object { $Nodes -notcontains $_ }))
+        $Names | Where-Object { $elsewhere -notcontains $_ }
+    }
+    Confirm-Check $find 'Not running on another node' 'Move or start them and check again, or accept that their cluster can stop?'
 }`;
+}
 
 function confirmDesign({ nodes, groups }: Cluster): string {
   const designed = groups.all.flatMap(availabilityResourcesOf).map(({ name }) => name);
@@ -133,6 +158,8 @@ function confirmDesign({ nodes, groups }: Cluster): string {
   return `
 # The plan only holds for the cluster of the design.
 function Confirm-Design {${lookFor('node', names, 'Get-ClusterNode')}${designed.length > 0 ? lookFor('availability group', designed, 'Get-AvailabilityGroup') : ''}
+    $unknown = @(Get-AvailabilityGroup | ForEach-Object { $_.Name } | Where-Object { ${literals(designed)} -notcontains $_ })
+    if ($unknown) { throw "The design has no availability group $($unknown -join ', '), and a drain must not move one. Add it to the design, and save the checklist again." }
     $others = @(Get-ClusterNode | ForEach-Object { $_.Name } | Where-Object { ${literals(names)} -notcontains $_ })
     if ($others) { Read-Answer "The design has no node $($others -join ', '). The plan does not count on it, and the checklist leaves it alone." 'accept' | Out-Null }
 }`;
@@ -194,9 +221,9 @@ export function checklistFunctions(cluster: Cluster, commands: readonly string[]
     questions,
     confirmDesign(cluster),
     getProblem(cluster),
-    confirmReady,
     waits,
-    availabilityGroups(cluster),
+    availabilityGroups,
+    runningMachines(cluster),
     workFunctions,
   ];
   return ['', ...usedDefinitions(parts.join('\n').trim(), commands.join('\n')).split('\n')];

@@ -3,10 +3,13 @@
 const connection = String.raw`
 # Sends all further commands to the first of these nodes that answers, or runs them here if this is one. Returns whether one answers.
 # The name of the cluster would not do: it goes offline with its node, and with the cluster.
+# A command that gets an object from the pipeline goes to the cluster of that object.
 function Connect-Cluster([string[]] $Nodes) {
+    $keys = @('*-ClusterNode', '*-ClusterGroup', '*-ClusterQuorum', 'Get-ClusterResource', 'Get-ClusterSharedVolume', 'Move-ClusterVirtualMachineRole', 'Stop-Cluster' | ForEach-Object { "$($_):Cluster" })
+    $keys += @('Get-Storage*', '*-StorageMaintenanceMode', 'Get-VirtualDisk', 'Get-SR*' | ForEach-Object { "$($_):CimSession" }) + 'Get-Cluster:Name'
     foreach ($node in @($Nodes -eq $env:COMPUTERNAME) + $Nodes) {
         try { Get-ClusterNode -Cluster $node | Out-Null } catch { Write-Host "The cluster does not answer on $($node): $_"; continue }
-        foreach ($key in '*-Cluster*:Cluster', 'Get-Cluster:Name', 'Get-Storage*:CimSession', 'Get-VirtualDisk:CimSession', 'Get-SR*:CimSession') {
+        foreach ($key in $keys) {
             if ($node -eq $env:COMPUTERNAME) { $PSDefaultParameterValues.Remove($key) } else { $PSDefaultParameterValues[$key] = $node }
         }
         return $true
@@ -18,15 +21,6 @@ function Wait-Cluster([string[]] $Nodes) { Wait-Check { if (-not (Connect-Cluste
 
 function Confirm-Computer([string[]] $Off) {
     if ($Off -contains $env:COMPUTERNAME) { throw "The plan shuts down $env:COMPUTERNAME. Run the checklist on a computer that stays on." }
-}
-
-# An interrupted run leaves nodes paused or down, or volumes offline. Only then may a problem be accepted.
-function Confirm-Begin([string[]] $Nodes) {
-    $problems = @(Get-Problem)
-    if (-not $problems) { return }
-    $traces = @(Get-ClusterNode | Where-Object { $Nodes -contains $_.Name -and $_.State -ne 'Up' }) + @(Get-ClusterSharedVolume | Where-Object State -eq 'Offline')
-    if (-not $traces) { throw "The work cannot begin. $problems" }
-    Read-Answer "$problems Accept that only if an earlier run of this checklist has caused all of it." 'accept' | Out-Null
 }`;
 
 const guests = String.raw`
@@ -45,9 +39,8 @@ function Stop-Guest([hashtable] $Hosts) {
         $machine | Where-Object State -eq 'Running' | Stop-VM -AsJob
     })
     Wait-Check { if ($jobs | Where-Object { 'NotStarted', 'Running' -contains $_.State }) { 'Guests are shutting down.' } }
-    do {
-        $left = @($Hosts.Keys | Sort-Object | Where-Object { Get-Guest $_ $Hosts[$_] | Where-Object State -ne 'Off' })
-    } while ($left -and (Read-Answer "Not shut down: $($left -join ', '). Do that in the guest and check again, or accept that it is saved or turned off?" 'check', 'accept') -eq 'check')
+    $find = { $Hosts.Keys | Sort-Object | Where-Object { Get-Guest $_ $Hosts[$_] | Where-Object State -ne 'Off' } }
+    Confirm-Check $find 'Not shut down' 'Do that in the guest and check again, or accept that it is saved or turned off?'
 }
 
 function Start-Guest([hashtable] $Hosts) {
@@ -58,42 +51,51 @@ function Start-Guest([hashtable] $Hosts) {
     }
 }
 
-# Continues when only the expected roles with virtual machines run, or when the administrator accepts that others can stop.
-function Wait-Stopped([string[]] $Expected) {
-    do {
-        $left = @(Get-Resource 'Virtual Machine' | Where-Object { $_.State -eq 'Online' -and $Expected -notcontains "$($_.OwnerGroup)" } | ForEach-Object { "$($_.OwnerGroup)" })
-    } while ($left -and (Read-Answer "The plan does not expect these to run: $($left -join ', '). Shut them down and check again, or accept that they can lose their disks?" 'check', 'accept') -eq 'check')
+function Start-Resource([string] $Name) {
+    $resource = Get-ClusterResource | Where-Object Name -eq $Name
+    if (-not $resource) { throw "The cluster has no resource $Name." }
+    $resource | Start-ClusterResource | Out-Host
 }`;
 
 const nodes = String.raw`
 # Moves what only a drain would move: the volumes and the core groups.
 function Move-Core([string] $Node) {
     Get-ClusterSharedVolume | Where-Object { "$($_.OwnerNode)" -eq $Node -and $_.State -eq 'Online' } | Move-ClusterSharedVolume | Out-Host
-    Get-ClusterGroup | Where-Object { "$($_.OwnerNode)" -eq $Node -and $_.IsCoreGroup -and $_.State -ne 'Offline' } | Move-ClusterGroup | Out-Host
+    Get-ClusterGroup | Where-Object { "$($_.OwnerNode)" -eq $Node -and $_.IsCoreGroup -and $_.State -ne 'Offline' } | ForEach-Object { Move-ClusterGroup -Name $_.Name } | Out-Host
 }
 
-# 5 shuts Windows down although users are logged on.
+# A remote computer does not say whether it shuts down, so it is watched.
 function Stop-Node([string] $Node) {
-    $system = Get-OperatingSystem $Node
-    if (-not $system) { Read-Answer "$Node does not answer. Shut it down yourself, unless it is off." 'off' | Out-Null; return }
-    $result = Invoke-CimMethod -InputObject $system -MethodName Win32Shutdown -Arguments @{ Flags = 5 }
-    if ($result.ReturnValue -ne 0) { throw "$Node refuses to shut down, with error $($result.ReturnValue)." }
+    if (-not (Get-OperatingSystem $Node)) { Read-Answer "$Node does not answer. Shut it down yourself, unless it is off." 'off' | Out-Null; return }
+    Stop-Computer -ComputerName $Node -Force
+    Wait-Check { if (Get-OperatingSystem $Node 6> $null) { "$Node still answers." } }
 }
 
 function Set-Startup([string[]] $Nodes, [string] $Type) {
+    $state = if ($Type -eq 'Automatic') { 'Running' } else { 'Stopped' }
     foreach ($node in $Nodes) {
-        try { Set-Service -ComputerName $node -Name ClusSvc -StartupType $Type }
-        catch { Read-Answer "The cluster service of $node cannot be changed: $_ Set its startup type to $Type yourself, unless it is so." 'done' | Out-Null }
+        try {
+            Set-Service -ComputerName $node -Name ClusSvc -StartupType $Type
+            if ($state -eq 'Running') { Get-Service -ComputerName $node -Name ClusSvc | Start-Service }
+        }
+        catch { Read-Answer "The cluster service of $node cannot be changed: $_ See to it yourself that it is $Type and $state." 'done' | Out-Null }
     }
 }
 
 function Wait-Boot([string[]] $Nodes) {
-    do { $away = @($Nodes | Where-Object { -not (Get-OperatingSystem $_) }) }
-    while ($away -and (Read-Answer "No answer from $($away -join ', '). Check again when Windows has started, or accept that?" 'check', 'accept') -eq 'check')
+    Confirm-Check { $Nodes | Where-Object { -not (Get-OperatingSystem $_) } } 'No answer from' 'Check again when Windows has started, or accept that?'
 }`;
 
 /** The design does not name replication groups, so they are found by their volumes. */
 const storage = String.raw`
+function Wait-Pool {
+    Wait-Check {
+        $pools = @(Get-StoragePool | Where-Object { -not $_.IsPrimordial })
+        if (-not $pools) { 'The pool was not found.' }
+        $pools | Where-Object HealthStatus -ne 'Healthy' | ForEach-Object { "The pool $($_.FriendlyName) is not healthy." }
+    }
+}
+
 function Get-SharedVolume([string[]] $Names) {
     $volumes = @(Get-ClusterSharedVolume | Where-Object { $Names -contains $_.Name })
     $missing = @($Names | Where-Object { $volumes.Name -notcontains $_ })
@@ -118,7 +120,7 @@ function Move-ReplicatedDisk([string] $Disk, [string[]] $Nodes, [string] $Role) 
     if (-not $node) { throw "No node that can take $Disk is up." }
     Wait-Check { Get-ReplicaProblem }
     if ($Role) { Move-ClusterGroup -Name $Role -Node $node.Name | Out-Host }
-    else { Move-ClusterSharedVolume -Name $Disk -Node $node.Name | Out-Host }
+    else { Get-SharedVolume $Disk | Move-ClusterSharedVolume -Node $node.Name | Out-Host }
     Wait-Check { Get-ReplicaProblem }
 }
 

@@ -1,15 +1,12 @@
-/** The warnings of a maintenance plan, and its advice on the resiliency of volumes. */
+/** The advice of a maintenance plan: on the resiliency of volumes, spare space, and steps that it leaves out. */
 import type { DriveRisk } from '../../analysis/maintenance/drive-failure';
 import type { Maintenance } from '../../analysis/maintenance/plan';
 import { findSpareVolume } from '../../analysis/remedies/spare-volume';
-import { describeLeftOutGuest } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
 import { formatCriticalNodes } from '../../model/pool-copies';
 import { formatSpace } from '../../model/pool-space';
 import { distinct } from '../../util/arrays';
 import { formatSome } from '../../util/text';
-import { describePlanCauses } from './causes';
-import { describeObstacles } from './sentences';
 
 /** Says which volumes one failed drive would stop during the maintenance of a node, without a period. */
 export function describeDriveRisk({ volumes, nodes }: DriveRisk): string {
@@ -37,10 +34,10 @@ export function describeSpareVolume(cluster: Cluster, plan: Maintenance): string
 
 /** Names the steps for guests that a plan leaves out; undefined if there are none. */
 export function describeLeftOutGuests({ leftOutGuests }: Maintenance): string | undefined {
-  return leftOutGuests.length > 0 ? leftOutGuests.map(describeLeftOutGuest).join(' ') : undefined;
-}
-
-/** Returns why a plan has an outage, as sentences without a period. */
-export function describeWarnings(plan: Maintenance): readonly string[] {
-  return [...describeObstacles(plan), ...describePlanCauses(plan)];
+  const sentences = leftOutGuests.map(({ kind, name }) => {
+    const steps =
+      kind === 'nlb_cluster' ? `drain the members of ${name}` : `move the roles of ${name} to other members`;
+    return `The plan does not first ${steps}, because that would not make the outages shorter.`;
+  });
+  return sentences.length > 0 ? sentences.join(' ') : undefined;
 }

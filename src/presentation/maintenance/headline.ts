@@ -118,11 +118,11 @@ function stepsOf({ steps }: Maintenance, { members }: Affected): readonly Mainte
 
 function describeWithoutPlan({ withoutPlan }: Maintenance, machine: MachineWord): string | undefined {
   if (!withoutPlan) return undefined;
-  const { stopsCluster, down, interrupted, dataAtRisk } = withoutPlan;
-  const ofServices =
-    down.length > 0
-      ? `${formatServices(down, machine)} would be down`
-      : interrupted.length > 0 && `${formatServices(interrupted, machine)} would be interrupted`;
+  const { stopsCluster, down, applicationsDown, interrupted, dataAtRisk } = withoutPlan;
+  const lost = down.length > 0 ? formatServices(down, machine) : formatSome(applicationsDown);
+  const ofServices = lost
+    ? `${lost} would be down`
+    : interrupted.length > 0 && `${formatServices(interrupted, machine)} would be interrupted`;
   const effects = [
     stopsCluster ? 'the cluster would stop' : ofServices,
     dataAtRisk.length > 0 && `${formatSome(dataAtRisk)} could lose data`,
@@ -232,7 +232,7 @@ function impossibleOpening(cluster: Cluster, plan: Maintenance, machine: Machine
   const data = plan.dataAtRisk;
   const ofData = `${formatSome(data)} may lose data`;
   const endlessApplications = plan.downAtRest.length > 0 ? [] : applications.filter(({ ms }) => ms === Infinity);
-  const lost = endless.length > 0 ? affected(endlessApplications, endless, machine) : undefined;
+  const lost = affected(endlessApplications, endless, machine);
   if (lost) {
     const what = `${lost.who} ${lost.members.length === 1 ? 'does' : 'do'} not come back`;
     const work = isPatchNight ? 'the updates' : `the work on ${formatWorkElements(cluster, steps)}`;
@@ -245,16 +245,14 @@ function impossibleOpening(cluster: Cluster, plan: Maintenance, machine: Machine
   const waiting = outages.filter(
     ({ staysDown, waitsForHost, why }) => !staysDown && (waitsForHost || why === 'stopped'),
   );
-  const offApplications = interruptedApplications(plan).filter((application) =>
-    application.outages.some((period) => spansWork(plan, period)),
-  );
-  const off = waiting.length > 0 ? affected(offApplications, waiting, machine) : undefined;
+  const offApplications = interruptedApplications(plan).filter(({ name }) => plan.applicationsOff.includes(name));
+  const off = affected(offApplications, waiting, machine);
   if (!off) return { headline: (obstacle ?? obstaclesOf(plan)[0])?.text ?? 'This plan has an outage' };
   const what = `${off.who} ${describeInterrupted(lengthsOf(off), 'off')}`;
   return {
     headline: fittingHeadline(`${capitalised(formatWhen(cluster, plan, stepsOf(plan, off)))}, ${what}`, what),
     sentence: isPatchNight
-      ? unless(off.isApplications || off.members.length > 2 ? undefined : 'off')
+      ? unless(waiting.length > 0 && (off.isApplications || off.members.length > 2) ? undefined : 'off')
       : paragraph(unless(), describeRest(cluster, plan, off, machine)),
   };
 }
@@ -266,11 +264,13 @@ export function planWords(cluster: Cluster, plan: Maintenance, options: WordOpti
     ? possibleOpening(cluster, plan, options)
     : impossibleOpening(cluster, plan, machine);
   const { down, unmoved } = outageCauses(plan);
+  const lacksDomain = plan.lacksDomain && !plan.steps.every(({ measures }) => measures.stopsCluster);
   return {
     headline,
     sentence: paragraph(
       sentence,
       ...describePlanCauses(plan, cite).map((cause) => `${cause}.`),
+      lacksDomain && 'No domain controller runs during the work.',
       describeWithoutPlan(plan, machine),
       describeSpareVolume(cluster, plan),
       describePlanStarts(plan),

@@ -50,13 +50,17 @@ export function obstaclesOf(plan: PlanObstacles): readonly Obstacle[] {
         (outage) => test(outage) && !outage.isSpareController && !outage.isRequested && !atRest.has(outage.service),
       )
       .map(({ service }) => service.name);
-  const off = new Set(steps.flatMap((step) => step.off));
+  const staying = new Set(steps.flatMap((step) => step.off));
   const movedAtShutdown = steps
     .flatMap(({ stuck, stuckRoles }) => [...stuck, ...stuckRoles])
-    .filter((name) => !off.has(name));
+    .filter((name) => !staying.has(name));
   const isOffMeanwhile = ({ why, service, waitsForHost }: PlannedOutage): boolean =>
-    why === 'stuck' ? off.has(service.name) : waitsForHost && !['quorum', 'storage', 'preempted'].includes(why);
-  const meanwhile = steps.every(({ measures }) => measures.isPlainDrain) ? 'while a node restarts' : 'during the work';
+    why === 'stuck' ? staying.has(service.name) : waitsForHost && !['quorum', 'storage', 'preempted'].includes(why);
+  const meanwhile = plan.isPatchNight ? 'while a node restarts' : 'during the work';
+  const failingOutages = interrupted.filter(preventsPlan);
+  const offServices = namesWith(isOffMeanwhile);
+  // An application can be off while all services run, for example without a server.
+  const off = failingOutages.length > 0 ? offServices : plan.applicationsOff;
   const [refused, ...otherRefused] = refusedDrains;
   return [
     ...(isCutOff
@@ -87,7 +91,7 @@ export function obstaclesOf(plan: PlanObstacles): readonly Obstacle[] {
       'is only partially online afterwards',
       'are only partially online afterwards',
     ),
-    ...about('off', namesWith(isOffMeanwhile), `is off ${meanwhile}`, `are off ${meanwhile}`),
+    ...about('off', off, `is off ${meanwhile}`, `are off ${meanwhile}`),
     ...about('unmoved', movedAtShutdown, 'cannot be moved by a drain'),
     ...about(
       'preempted',

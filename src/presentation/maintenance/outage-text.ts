@@ -26,9 +26,9 @@ export function outageCells(rows: readonly OutageRow[], maxNames: number): reado
   ]);
 }
 
-/** The instructions say why a plan shuts something down, unless it is the patch night. */
-function hasInstruction({ isPatchNight, steps }: Maintenance, { why, staysDown, service }: PlannedOutage): boolean {
-  if (isPatchNight || staysDown) return false;
+/** The steps say why a plan shuts something down. */
+function hasInstruction({ steps }: Maintenance, { why, staysDown, service }: PlannedOutage): boolean {
+  if (staysDown) return false;
   return why === 'stopped' || steps.some(({ stoppedFirst }) => stoppedFirst.some((group) => group === service.group));
 }
 

@@ -20,7 +20,9 @@ import {
   migrationNetwork,
   migrationSpeed,
 } from './sentences';
-import { stepView } from './steps';
+import { lineOfTask } from './step-lines';
+import { stepListOf } from './step-list/list';
+import { stepView, withoutCommands } from './steps';
 import { timeLineOf } from './time-line';
 
 /** More services that are interrupted for one reason are counted. */
@@ -46,6 +48,7 @@ export function maintenanceView(
   const { start } = maintenanceSettingsOf(cluster);
   const { steps, isPatchNight } = plan;
   const element = chosenElement(cluster, values);
+  const { preparations, works } = stepListOf(cluster, plan);
   const obstacles = otherObstacles(plan);
   const left = cluster.nodes.all.map(({ name }) => name).filter((name) => !steps.some(({ host }) => host === name));
   return {
@@ -66,7 +69,8 @@ export function maintenanceView(
     order: describeOrder(plan) ?? null,
     movesFirst: isPatchNight && steps.some(({ memoryMoves }) => memoryMoves.length > 0),
     left: isPatchNight ? left : [],
-    steps: steps.map((step) => stepView(cluster, plan, start, step)),
+    preparations: preparations.map(lineOfTask).map(withoutCommands),
+    steps: works.map((work) => stepView(start, work)),
     timeLine: timeLineOf(cluster, plan, start),
     unaffected: describeUnaffected(cluster, plan),
     interrupted: groupInterruptions(cluster, plan).map(({ explanation, hasLowPriority, interruptions }) => ({

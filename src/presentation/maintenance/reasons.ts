@@ -5,7 +5,6 @@ import type { WorkElement } from '../../analysis/maintenance/work-element';
 import type { Cluster } from '../../model/cluster';
 import { formatMemory } from '../../model/memory';
 import { describeArray, findArray } from '../../model/mirrors';
-import { failsWith } from '../../model/needs/failures';
 import { quorumSetup } from '../../model/quorum';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome, paragraph } from '../../util/text';
@@ -43,6 +42,9 @@ export function describeStopReasons(stops: readonly Stop[]): string {
       (services, why) => `${formatSome(services.map(({ name }) => name))} would be down: ${why}.`,
     ),
     describeShortage(stops),
+    ...stops.map(
+      (stop) => stop.why === 'rival' && `${stop.rival} needs the node of ${stop.target.name}, and they must run apart.`,
+    ),
     preempted.length > 0 && `Other roles need the memory of ${namesOf(preempted)}.`,
   );
 }
@@ -72,24 +74,4 @@ export function describeClusterStop({ element, stops }: Measures): string {
   return stops.some(({ why }) => why === 'cluster_stops')
     ? 'No node is left.'
     : 'The remaining nodes cannot keep quorum.';
-}
-
-/** Lists the equipment of a site or rack in the order in which it is shut down. */
-export function formatContents(cluster: Cluster, { kind, fault }: WorkElement): string {
-  if (!fault || (kind !== 'site' && kind !== 'rack')) return '';
-  const { devices, storages } = failsWith(cluster, fault);
-  const inOrder = [
-    devices.filter((device) => device.kind === 'server'),
-    storages,
-    devices.filter((device) => device.kind === 'switch'),
-  ];
-  const parts = inOrder
-    .filter(({ length }) => length > 0)
-    .map((part) =>
-      formatSome(
-        part.map(({ name }) => name),
-        6,
-      ),
-    );
-  return parts.join(', then ');
 }

@@ -17,6 +17,19 @@ function formatWhile(cluster: Cluster, { isPatchNight, steps }: Maintenance, hos
   )}`;
 }
 
+/** Undefined unless a second failure costs quorum while the witness is off, and a site is left that could hold it. */
+function describeAbsentWitness(cluster: Cluster, steps: Maintenance['steps']): string | undefined {
+  const exposed = steps.filter(
+    ({ isWitnessOff, measures, risk }) =>
+      (isWitnessOff || measures.removesWitness) && risk?.lost.some(({ why }) => why === 'quorum'),
+  );
+  const sites = cluster.sites.all
+    .map(({ name }) => name)
+    .filter((name) => !exposed.some(({ measures: { element } }) => element.kind === 'site' && element.name === name));
+  if (exposed.length === 0 || sites.length === 0) return undefined;
+  return `The witness is off meanwhile. To keep its vote, first move it to a share in ${formatSome(sites, 3, 'or')} that stays on.`;
+}
+
 /** Says in one line for how long a second failure keeps roles down, and what the worst one does. */
 function describeSecondNode(cluster: Cluster, plan: Maintenance): string | undefined {
   const steps = plan.steps.filter(({ host }) => !plan.breakdowns.some((breakdown) => breakdown.host === host));
@@ -34,6 +47,7 @@ function describeSecondNode(cluster: Cluster, plan: Maintenance): string | undef
   return paragraph(
     `For ${formatSeconds(timeWithoutReserve({ ...plan, steps }))}${when}, no ${isNodeOff ? 'second ' : ''}node${needsWitness ? ' or witness' : ''} may fail.`,
     `If ${worst.risk.host} does, ${describeSecondLosses({ ...worst.risk, lost: withoutFigures })}.`,
+    describeAbsentWitness(cluster, steps),
     data.length > 0 && `Data may be lost in ${formatSome(data)}.`,
   );
 }

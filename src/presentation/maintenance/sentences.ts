@@ -8,17 +8,15 @@ import { describeByReason, describeDown, serviceNouns } from '../../analysis/fai
 import type { InterruptionReason, OutagePeriod, PlannedOutage } from '../../analysis/maintenance/interruptions';
 import { leavingNodes } from '../../analysis/maintenance/measures';
 import type { Maintenance, MaintenanceStep, PlanObstacles } from '../../analysis/maintenance/plan';
-import type { MemoryMove } from '../../analysis/maintenance/memory-moves';
 import { roundUp } from '../../analysis/maintenance/plan-run';
 import type { SaveTime } from '../../analysis/maintenance/save-time';
 import type { SecondFailureRisk } from '../../analysis/maintenance/second-failure';
-import type { GroupMove, MaintenanceMove } from '../../analysis/maintenance/step';
+import type { MaintenanceMove } from '../../analysis/maintenance/step';
 import { simulatorOf } from '../../analysis/result/result';
 import { fabricBlocks } from '../../language/schema/fabric';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded, formatRoundedUp } from '../../model/duration';
 import type { Network } from '../../model/elements';
-import { faultKinds } from '../../model/kinds';
 import { formatMemory, mbPerGb, runningMb } from '../../model/memory';
 import { mirrorsOf } from '../../model/mirrors';
 import { carriesHeartbeats } from '../../model/networks';
@@ -32,19 +30,18 @@ import { machinesWithoutHost } from '../../model/unclustered';
 import { hasLiveMigration, lacksDomainForLiveMigration } from '../../model/workgroup';
 import type { Assumption } from '../../protocol/assumptions';
 import { joinedLengths, joinOutages } from '../../run/joined-outages';
-import { distinct, groupBy, present } from '../../util/arrays';
+import { distinct, groupBy, present, unique } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import { timings } from '../../simulation/rules';
 import {
   assumed,
   atNewAddress,
   inOtherSubnet,
-  kindsOfPlaces,
+  designAssumptions,
+  leftOut,
   loadBalancing,
-  notStartedAssumptions,
   sameProcessors,
   shown,
-  skippedKinds,
   untestedFailures,
 } from '../assumptions';
 import type { MachineWord } from '../capacity/sentences';
@@ -289,19 +286,7 @@ export function describeSaving({ saved, restored, ms }: SaveTime): string {
   return `${formatList(parts)} ${parts.length === 1 ? 'takes' : 'take'} ${formatSeconds(ms)}`;
 }
 
-/** Returns `A from HV-02 to HV-01, then B from HV-03 to HV-02`. */
-export function describeMoves(moves: readonly MemoryMove[]): string {
-  return moves.map(({ group, from, to }) => `${group.name} from ${from.name} to ${to.name}`).join(', then ');
-}
-
-/** Returns `A and B on HV-01, then C on HV-02`. */
-export function describeStarts(moves: readonly GroupMove[]): string {
-  return [...groupBy(moves, ({ to }) => to)]
-    .map(([node, own]) => `${formatList(own.map(({ group }) => group))} on ${node}`)
-    .join(', then ');
-}
-
-/** Lists the rates behind the times of a plan, as far as it uses them. */
+/** Lists what `verify` assumes for the loss of the same elements, and the rates behind the times of a plan. */
 export function maintenanceAssumptions(cluster: Cluster, plan: Maintenance): readonly Assumption[] {
   const { steps, isAfterSettling, isPatchNight, untested } = plan;
   const allMoves = steps.flatMap(({ moves, atShutdown }) => [...moves, ...atShutdown]);
@@ -319,8 +304,9 @@ export function maintenanceAssumptions(cluster: Cluster, plan: Maintenance): rea
     isPatchNight ? to_ms > returned_ms : measures.element.kind !== 'cluster',
   );
   const triesNodes = steps.some(({ measures }) => !measures.stopsCluster);
-  return [
-    ...notStartedAssumptions(cluster),
+  const kinds = distinct(steps.flatMap(({ measures }) => measures.element.fault?.kind ?? []));
+  const all = [
+    ...designAssumptions(cluster, kinds, 1),
     ...sameProcessors(cluster.nodes.all, [...moved]),
     ...inOtherSubnet(cluster, changingSubnet(cluster, [...moved])).map(shown),
     ...atNewAddress(cluster, movableNames(cluster)),
@@ -331,8 +317,9 @@ export function maintenanceAssumptions(cluster: Cluster, plan: Maintenance): rea
     ...untestedFailures(
       distinct([...untested, ...(triesNodes ? untestedAmong(cluster, possibleFaults(cluster, ['node'])) : [])]),
     ),
-    ...(triesNodes ? secondFailuresLeftOut(cluster, isPatchNight) : []),
+    ...(triesNodes ? [secondFailuresLeftOut] : []),
   ];
+  return unique(all, ({ text }) => text);
 }
 
 /** Lists the pools, virtual SANs and replicas that do not state how long they take to catch up. */
@@ -361,14 +348,7 @@ function assumedRepairTimes(cluster: Cluster, isPatchNight: boolean): readonly A
 }
 
 /** A plan only tries nodes as a second failure. */
-function secondFailuresLeftOut(cluster: Cluster, isPatchNight: boolean): readonly Assumption[] {
-  const untried = isPatchNight ? kindsOfPlaces : faultKinds.filter((kind) => kind !== 'node' && kind !== 'array');
-  const kinds = untried.filter((kind) => possibleFaults(cluster, [kind]).length > 0);
-  if (!isPatchNight) return skippedKinds(kinds, 'only nodes are tried as a second failure during the work');
-  return skippedKinds(kinds, 'while a node is off, they can keep roles down that otherwise survive them').map(
-    (one) => ({ ...one, advice: 'Simulate such a failure after the drain and shutdown of a node.' }),
-  );
-}
+const secondFailuresLeftOut = leftOut('Only nodes are tried as a second failure.');
 
 /** Returns how much memory these moves transfer. */
 function formatMoved({ virtualMachines }: Cluster, moves: readonly MaintenanceMove[]): string {
@@ -461,12 +441,6 @@ export function describeLeftOut(
     .map(({ name, values }) => `${name} is ${values.state}`);
   const names = formatList(left.map(({ name }) => name));
   return `Not in this plan: ${names}.${away.length > 0 ? ` ${formatList(away)}: resume or start it first.` : ''}`;
-}
-
-/** Returns `Sales to DB2, in SQL Server`; undefined if the node has no primary replica. */
-export function describeFailovers({ failovers }: MaintenanceStep): string | undefined {
-  const moves = failovers.map(({ group, to }) => `${group} to ${to}`);
-  return moves.length > 0 ? `${formatList(moves)}, in SQL Server` : undefined;
 }
 
 /** Names the time in which the data on a node that has returned is brought up to date; `repair` is the name for that of a pool. */

@@ -12,8 +12,8 @@ function namesOf(outages: OtherStart['downLonger']): readonly string[] {
   return distinct(outages.map(({ member }) => member.name));
 }
 
-function describeDifferences(other: OtherStart, isPatchNight: boolean): readonly string[] {
-  const { downLonger, missedRtos, hostsWithoutReserve, needsOtherMoves } = other;
+function describeDifferences(other: OtherStart): readonly string[] {
+  const { downLonger, missedRtos, needsOtherMoves } = other;
   const down = namesOf(downLonger.filter(({ ms }) => ms === Infinity));
   const ending = downLonger.filter(({ ms }) => ms < Infinity);
   const back = namesOf(ending);
@@ -25,8 +25,6 @@ function describeDifferences(other: OtherStart, isPatchNight: boolean): readonly
     back.length > 0 &&
       `${formatSome(back)} ${back.length === 1 ? 'is' : 'are'} down for longer (up to ${longest} at a time)`,
     late.length > 0 && `${formatSome(late)} ${describeStatus('missed', late.length, target)}`,
-    hostsWithoutReserve.length > 0 &&
-      `no second node may fail while ${formatSome(hostsWithoutReserve, 3, 'or')} is ${isPatchNight ? 'updated' : 'off'}`,
     needsOtherMoves && 'the drains need other live moves before them',
   ].filter((difference) => difference !== false);
 }
@@ -35,7 +33,7 @@ function describeDifferences(other: OtherStart, isPatchNight: boolean): readonly
 export function describePlanStarts(plan: Maintenance): string | undefined {
   const { otherStart, isAfterSettling } = plan;
   if (!otherStart) return undefined;
-  const differences = describeDifferences(otherStart, plan.isPatchNight);
+  const differences = describeDifferences(otherStart);
   return paragraph(
     describePlanStart(plan),
     differences.length > 0 && `${capitalised(describeStart(!isAfterSettling))}, ${differences.join('; ')}.`,

@@ -1,6 +1,7 @@
 /** A report as plain text in parts. HTML and Markdown are both written from it. */
 import type { ViewName } from '../../diagram/diagram';
 import type { GridFigure, GridView } from '../../protocol/grid';
+import type { StepLine } from '../../protocol/maintenance';
 import type { DowntimeView, FollowUp, Instruction, StepView } from '../../protocol/result';
 import { sumBy } from '../../util/arrays';
 import { markedName, type NamedElement } from './assumed';
@@ -42,6 +43,10 @@ export interface ReportGrid {
   readonly figure: GridFigure;
 }
 
+export interface ChecklistLine extends StepLine {
+  readonly commands: readonly string[];
+}
+
 export interface ReportSection {
   readonly title: string;
   readonly lead: string;
@@ -54,6 +59,8 @@ export interface ReportSection {
   readonly diagram?: ViewName;
   /** Only in Markdown, in place of the diagram. */
   readonly diagramTable?: ReportTable;
+  /** Lines with a box to tick, after the list. */
+  readonly checklist?: readonly ChecklistLine[];
   /** Numbered steps, after the list. */
   readonly steps?: readonly Instruction[];
   /** The number of the first step; 1 by default. */

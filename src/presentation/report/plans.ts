@@ -5,7 +5,7 @@ import { possibleFaults } from '../../analysis/failures/faults';
 import { servicesOf } from '../../analysis/failures/services';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Maintenance, MaintenanceRuns } from '../../analysis/maintenance/plan';
-import { planOfMaintenanceRuns } from '../../analysis/maintenance/planner';
+import { draftPlan } from '../../analysis/maintenance/planner';
 import { inPart, type Progress } from '../../analysis/progress';
 import { maintenanceQuestions } from '../../analysis/questions/maintenance';
 import { isTooLargeForPlans } from '../../analysis/report/failures';
@@ -20,7 +20,7 @@ import { capitalised, formatCount, formatNumber, paragraph } from '../../util/te
 import { availabilityView, formatMainCause, availabilityVerdict } from '../availability';
 import { describeLeftOutGuests, describeResiliencyAdvice } from '../maintenance/advice';
 import { describeUnaffected, otherObstacles, planWords } from '../maintenance/headline';
-import { clockSpan, outageRows } from '../maintenance/outage-rows';
+import { outageRows } from '../maintenance/outage-rows';
 import { outageCells, outageHead, reasonLines } from '../maintenance/outage-text';
 import {
   catchUpLabel,
@@ -29,7 +29,9 @@ import {
   formatSeconds,
   maintenanceAssumptions,
 } from '../maintenance/sentences';
-import { stepLines } from '../maintenance/text';
+import { stepListOf } from '../maintenance/step-list/list';
+import { describeStepHarm } from '../maintenance/steps';
+import { spanOf } from '../maintenance/time-line';
 import { describeQuestion } from '../questions/verdict';
 import { questionViews } from '../questions/view';
 import { textsWithout } from './assumed';
@@ -88,7 +90,7 @@ function nodeTable(cluster: Cluster, { steps }: Maintenance, start: string): Rep
     numbers: [3, 4, 5, 6],
     rows: steps.map((step) => [
       step.host,
-      clockSpan(start, step.from_ms, step.to_ms),
+      spanOf(start, step.from_ms, step.to_ms),
       formatLoad(cluster, step) || 'no running role moves',
       formatSeconds(step.drained_ms - step.from_ms),
       formatSeconds(step.booted_ms - step.drained_ms),
@@ -96,6 +98,17 @@ function nodeTable(cluster: Cluster, { steps }: Maintenance, start: string): Rep
       unlessZero(step.to_ms - step.returned_ms),
     ]),
   };
+}
+
+/** Says for each node what an administrator has to do beside its drain, and what breaks down. */
+function measureLines(cluster: Cluster, plan: Maintenance): readonly string[] {
+  return stepListOf(cluster, plan).works.flatMap(({ context: { step }, down, back }) => {
+    const measures = (steps: typeof down, when: string): string | false => {
+      const texts = steps.filter(({ role }) => role === 'measure').map(({ text }) => `${text}.`);
+      return texts.length > 0 && paragraph(`${when} the update of ${step.host}:`, ...texts);
+    };
+    return paragraph(measures(down, 'Before'), measures(back, 'After'), describeStepHarm(plan, step)) || [];
+  });
 }
 
 function* updateParts(
@@ -106,7 +119,7 @@ function* updateParts(
   if (!maintenance) return {};
   const { cluster } = simulator;
   const request = maintenanceSettingsOf(cluster);
-  const plan = yield* planOfMaintenanceRuns(simulator, maintenance);
+  const plan = yield* draftPlan(simulator, maintenance).complete();
   if (plan.steps.length + plan.refusedDrains.length === 0) return {};
   const questions = questionViews(cluster, yield* maintenanceQuestions(cluster, request, plan));
   const { start, update_ms } = request;
@@ -119,7 +132,7 @@ function* updateParts(
     ...otherObstacles(plan).map((obstacle) => `${obstacle}.`),
     describeLeftOutGuests(plan),
     describeResiliencyAdvice(plan),
-    ...plan.steps.flatMap((step) => stepLines(plan, step)),
+    ...measureLines(cluster, plan),
     ...reasonLines(cluster, plan, maxNames),
     describeDisplaced(plan),
     `The plan assumes a start at ${start}, and ${formatRounded(update_ms)} to update and restart a node.`,

@@ -8,11 +8,12 @@ import { capitalised, formatNumber } from '../../util/text';
 import type { ReportDocument, ReportSection, ReportTable } from './document';
 import type { ReportDiagrams } from './diagrams';
 import type { ReportPhases } from './phases';
+import { checklistLines, checklistTree, codeLines } from './render-checklist';
 import { downtimeTable, downtimeTree } from './render-downtime';
 import { gridTable, gridTableLegend, gridTree } from './render-grid';
 import { phasesTitle, phasesTree } from './render-phases';
 import { stepperHash, stepperScript } from './stepper';
-import { downtimeStyle, gridStyle, reportStyle, phasesStyle } from './style';
+import { checklistStyle, downtimeStyle, gridStyle, reportStyle, phasesStyle } from './style';
 
 function withoutEmptyColumns(table: ReportTable): ReportTable {
   const kept = [...table.head.keys()].filter((column) => table.rows.some((row) => row[column]));
@@ -99,7 +100,19 @@ function stepTree({ title, warning, text, where, commands, expect }: Instruction
 
 /** `path` has the number of the section, after those of the sections around it. */
 function sectionTree(
-  { title, lead, grid, tables, note, list, diagram, steps = [], firstStep = 1, sections = [] }: ReportSection,
+  {
+    title,
+    lead,
+    grid,
+    tables,
+    note,
+    list,
+    checklist,
+    diagram,
+    steps = [],
+    firstStep = 1,
+    sections = [],
+  }: ReportSection,
   path: readonly number[],
   diagrams: ReportDiagrams,
 ): Tree {
@@ -112,6 +125,7 @@ function sectionTree(
     ...(image ? [h('div', { class: 'image' }, image)] : []),
     ...(note ? [h('p', { class: 'after' }, [withUnits(note)])] : []),
     ...listTrees(list),
+    ...present(checklist).map(checklistTree),
     ...(steps.length > 0 ? [h('ol', { start: firstStep }, steps.map(stepTree))] : []),
     ...pagesOf(steps).map(({ title, url }) => h('p', { class: 'lead' }, [`Microsoft: ${title}, ${url}`])),
     ...sections.map((section, index) => sectionTree(section, [...path, index + 1], diagrams)),
@@ -182,7 +196,7 @@ export function htmlReport(
     '<meta name="viewport" content="width=device-width">',
     `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'${scriptPolicy}">`,
     `<title>${escapeXml(name)}: ${kind}</title>`,
-    `<style>${reportStyle}${cover ? gridStyle : ''}${report.downtime ? downtimeStyle : ''}${phases ? phasesStyle : ''}</style>`,
+    `<style>${reportStyle}${cover ? gridStyle : ''}${report.downtime ? downtimeStyle : ''}${phases ? phasesStyle : ''}${sections.some(({ checklist }) => checklist) ? checklistStyle : ''}</style>`,
     '</head>',
     `<body>${toSvgText(body)}${script}</body>`,
     '</html>',
@@ -205,13 +219,6 @@ function tableLines({ head, numbers, rows: texts, descriptions = [], details }: 
   return [line(head.map(plain)), line(rule), ...rows.map((row) => line(row.map(plain))), ''];
 }
 
-/** The fence is longer than any run of backticks in the commands, so that no name ends the block. */
-function codeLines({ language, commands }: Instruction): readonly string[] {
-  const runs = commands.flatMap((command) => command.match(/`+/g) ?? []);
-  const fence = '`'.repeat(runs.reduce((longest, run) => Math.max(longest, run.length + 1), 3));
-  return [fence + language, ...commands, fence];
-}
-
 function stepLines(step: Instruction, number: number, level: number): readonly string[] {
   const { title, warning, text, where, commands, expect } = step;
   const blocks = [
@@ -219,7 +226,7 @@ function stepLines(step: Instruction, number: number, level: number): readonly s
     warning && `> **${plain(warning)}**`,
     plain(text),
     plain(where),
-    commands.length > 0 ? codeLines(step).join('\n') : '',
+    commands.length > 0 ? codeLines(step.language, commands).join('\n') : '',
     plain(expect),
   ];
   return blocks.flatMap((block) => (block ? [block, ''] : []));
@@ -234,6 +241,7 @@ function sectionLines(section: ReportSection, level: number): readonly string[] 
     ...tablesOf([...tables, ...present(diagramTable)]).flatMap(tableLines),
     ...(note ? [plain(note), ''] : []),
     ...(list.length > 0 ? [...list.map((text) => `- ${plain(text)}`), ''] : []),
+    ...checklistLines(section.checklist ?? []),
     ...steps.flatMap((step, index) => stepLines(step, firstStep + index, level + 1)),
     ...(links.length > 0 ? [`Microsoft: ${links.join(', ')}.`, ''] : []),
     ...sections.flatMap((one) => sectionLines(one, level + 1)),

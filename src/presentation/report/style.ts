@@ -149,6 +149,31 @@ export const gridStyle = `
 .grid p [data-tone] { padding: 0 6px; font-size: 10px; }
 `;
 
+export const checklistStyle = `
+.checklist { margin-bottom: 12px; table-layout: fixed; }
+.checklist .box { width: 22px; }
+.checklist .time { width: 46px; }
+.checklist .commands { width: 46%; }
+.checklist td { min-width: 0; padding-block: 4px; font-weight: 400; overflow-wrap: anywhere; }
+.checklist td:nth-child(-n + 2) { padding-right: 0; }
+.checklist input { margin: 2px 0 0; }
+.checklist :is(.step, .work) td:nth-child(3) { font-weight: 600; }
+.checklist .turn td { padding: 6px 8px; border-block: 2px solid var(--muted); background: var(--desk); font-weight: 600; }
+.checklist code { display: block; padding-left: 12px; font: 11px/16px Consolas, ui-monospace, monospace; text-indent: -12px; }
+.checklist code span { display: inline-block; text-indent: 0; }
+@media print {
+  h1 { margin-top: 12px; font-size: 17px; line-height: 22px; }
+  h2 { margin-bottom: 4px; font-size: 14px; line-height: 20px; }
+  main > p { margin-bottom: 6px; font-size: 11px; line-height: 15px; }
+  main > section { margin-bottom: 10px; }
+  .lead { margin-bottom: 4px; font-size: 11px; line-height: 15px; }
+  .checklist { margin-bottom: 0; }
+  .checklist td { padding-block: 2px; }
+  .checklist code { font-size: 9px; line-height: 13px; }
+  .checklist .turn { break-after: avoid; }
+}
+`;
+
 export const downtimeStyle = `
 .downtime ul { display: grid; grid-template-columns: fit-content(34%) minmax(48px, 1fr) auto fit-content(34%); column-gap: 12px; padding: 0; overflow-wrap: anywhere; }
 .downtime ul:has(.rto) { padding-top: 16px; }

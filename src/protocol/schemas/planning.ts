@@ -167,6 +167,7 @@ export const maintenanceAction = z.enum([
   'raisePriority',
   'addScenario',
   'saveChecklist',
+  'saveScript',
   'copyAnnouncement',
   'showNetwork',
   'setStart',

@@ -1,12 +1,13 @@
 /** Runs the plan behind the page *Plan Maintenance*. */
-import type { Maintenance } from '../../analysis/maintenance/plan';
-import { planMaintenance } from '../../analysis/maintenance/planner';
+import { FailureSimulator } from '../../analysis/failures/simulator';
+import type { Maintenance, MaintenanceRequest } from '../../analysis/maintenance/plan';
+import { simulateMaintenance } from '../../analysis/maintenance/plan-runs';
+import { draftPlan, type PlanDraft } from '../../analysis/maintenance/planner';
 import { maintenanceQuestions } from '../../analysis/questions/maintenance';
 import type { OpenQuestion } from '../../analysis/questions/question';
 import { withValues, type WrittenValues } from '../../checks/edits/new-blocks';
 import { setAttribute } from '../../checks/edits/text';
 import { ids } from '../../diagram/ids';
-import { maintenanceChecklist } from '../../interchange/export/checklist';
 import { maintenanceScenario } from '../../interchange/export/maintenance';
 import { durationUnits, millisecondsOf, writeDuration } from '../../language/schema/units';
 import { writeName, writeString } from '../../language/tokens';
@@ -14,17 +15,19 @@ import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { formatDuration } from '../../model/duration';
 import { maintenanceSettingsOf } from '../../model/maintenance';
-import { checklistWords } from '../../presentation/maintenance/checklist-words';
+import { maintenanceChecklist } from '../../presentation/maintenance/checklist';
 import { chosenElement, maintenanceRequestOf } from '../../presentation/maintenance/choices';
 import { announcementLines, outageRows } from '../../presentation/maintenance/outage-rows';
 import { maintenanceView } from '../../presentation/maintenance/plan';
 import { describeWorkElement } from '../../presentation/maintenance/reasons';
+import { maintenanceScript } from '../../presentation/maintenance/script';
 import { isSavedForPriority, migrationNetwork } from '../../presentation/maintenance/sentences';
 import { questionViews } from '../../presentation/questions/view';
 import { readActionTime } from '../../presentation/timeline/actions';
 import { formatAction } from '../../presentation/verdict';
 import type { MaintenanceView, MaintenanceAction, MaintenanceValues } from '../../protocol/maintenance';
 import type { PlanActionResult } from '../../protocol/planning';
+import type { QuestionView } from '../../protocol/questions';
 import { readTimeOfDay, timeOfDayAdvice } from '../../util/time-of-day';
 import { placedEdits } from '../lsp/edits';
 import {
@@ -37,26 +40,48 @@ import {
   type PlanWork,
 } from './planner';
 
+function* draftFor(cluster: Cluster, request: MaintenanceRequest): PlanWork<PlanDraft> {
+  const simulator = new FailureSimulator(cluster);
+  return draftPlan(simulator, yield* simulateMaintenance(cluster, request, simulator));
+}
+
 /** The plans for one version of a design. Each is made once for the same values. */
 export class MaintenancePlanner {
+  readonly #drafts = createCache<PlanDraft>();
   readonly #plans = createCache<Maintenance>();
   readonly #questions = createCache<readonly OpenQuestion[]>();
 
   constructor(readonly design: Design) {}
 
-  plan(values: MaintenanceValues): PlanWork<Maintenance> {
+  #draft(values: MaintenanceValues): PlanWork<PlanDraft> {
     const request = maintenanceRequestOf(this.design.cluster, values);
-    return this.#plans(request, () => planMaintenance(this.design.cluster, request));
+    return this.#drafts(request, () => draftFor(this.design.cluster, request));
   }
 
-  /** Reports the plan at once, and returns it with its open questions. */
+  /** Returns the plan without its second failures. */
+  *plan(values: MaintenanceValues): PlanWork<Maintenance> {
+    return (yield* this.#draft(values)).plan;
+  }
+
+  *completePlan(values: MaintenanceValues): PlanWork<Maintenance> {
+    const draft = yield* this.#draft(values);
+    return yield* this.#plans(maintenanceRequestOf(this.design.cluster, values), () => draft.complete());
+  }
+
+  *questions(values: MaintenanceValues): PlanWork<readonly QuestionView[]> {
+    const { cluster } = this.design;
+    const request = maintenanceRequestOf(cluster, values);
+    const plan = yield* this.completePlan(values);
+    return questionViews(cluster, yield* this.#questions(request, () => maintenanceQuestions(cluster, request, plan)));
+  }
+
+  /** Reports the plan at once, again with its second failures, and returns it with its open questions. */
   *view(values: MaintenanceValues): PlanWork<MaintenanceView> {
     const { cluster } = this.design;
-    const request = maintenanceRequestOf(this.design.cluster, values);
-    const plan = yield* this.plan(values);
+    yield { done: 1, total: 2, answer: maintenanceView(cluster, yield* this.plan(values), [], values) };
+    const plan = yield* this.completePlan(values);
     yield { done: 0, total: 1, answer: maintenanceView(cluster, plan, [], values) };
-    const questions = yield* this.#questions(request, () => maintenanceQuestions(cluster, request, plan));
-    return maintenanceView(cluster, plan, questionViews(cluster, questions), values);
+    return maintenanceView(cluster, plan, yield* this.questions(values), values);
   }
 }
 
@@ -79,10 +104,10 @@ function freeName({ scenarios }: Cluster, wanted: string): string {
   }
 }
 
-/** Returns the end of a file name that every system accepts: `-maintenance-site-North.ps1`. */
-function checklistSuffix(cluster: Cluster, values: MaintenanceValues): string {
+/** Returns a part of a file name that every system accepts: `maintenance-site-North`. */
+function fileSuffix(cluster: Cluster, values: MaintenanceValues): string {
   const words = chosenElement(cluster, values)?.text.match(/[\p{L}\p{N}]+/gu) ?? [];
-  return `-${['maintenance', ...words].join('-')}.ps1`;
+  return ['maintenance', ...words].join('-');
 }
 
 const workLimits_ms = { min: durationUnits.s, max: 7 * durationUnits.d } as const;
@@ -150,10 +175,21 @@ export const maintenanceActions: PlanActions<MaintenanceAction, MaintenancePlann
     const name = freeName(cluster, nameOfPlan(cluster, values));
     return edit(appendDeclarations(document, maintenanceScenario(cluster, plan, name)));
   },
-  *saveChecklist(planner, { values }) {
-    const plan = yield* planner.plan(values);
-    const text = maintenanceChecklist(planner.design.cluster, plan, checklistWords(planner.design.cluster, plan));
-    return { kind: 'save', text, label: 'PowerShell', suffix: checklistSuffix(planner.design.cluster, values) };
+  *saveChecklist(planner, { values, origin = '' }) {
+    const { cluster } = planner.design;
+    const plan = yield* planner.completePlan(values);
+    const questions = yield* planner.questions(values);
+    return {
+      kind: 'saveReport',
+      suffix: fileSuffix(cluster, values),
+      html: maintenanceChecklist(cluster, plan, questions, { format: 'html', origin }),
+      markdown: maintenanceChecklist(cluster, plan, questions, { format: 'markdown', origin }),
+    };
+  },
+  *saveScript(planner, { values }) {
+    const { cluster } = planner.design;
+    const text = maintenanceScript(cluster, yield* planner.completePlan(values));
+    return { kind: 'save', text, label: 'PowerShell', suffix: `-${fileSuffix(cluster, values)}.ps1` };
   },
   *copyAnnouncement(planner, { values }) {
     const { cluster } = planner.design;

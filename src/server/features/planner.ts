@@ -29,6 +29,8 @@ export interface PlanActionContext {
   readonly typed?: number | undefined;
   /** What a button refers to, and what was typed. */
   readonly texts?: readonly string[] | undefined;
+  /** What a saved document says about how it was made. */
+  readonly origin?: string | undefined;
   /** The first file of the design. */
   readonly document: Document;
   /** Converts edits to the form in which the extension applies them. */

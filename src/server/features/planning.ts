@@ -104,7 +104,7 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
   };
   /** Runs the action of a button. Undefined if its result cannot be carried from the planned text to the current one. */
   const perform = async (analysis: Analysis, params: PlanActionParams): Promise<PlanActionResult | undefined> => {
-    const { action, values, typed, texts } = params;
+    const { action, values, typed, texts, origin } = params;
     const planners = plannersOf(analysis);
     const planned = planners.capacity.design.documents;
     const [document] = planned;
@@ -119,7 +119,7 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
       };
     };
     const result = await inSlices(
-      () => planAction(planners, action, { values, typed, texts, document, edit }),
+      () => planAction(planners, action, { values, typed, texts, origin, document, edit }),
       () => true,
     );
     if (planned === analysis.design.documents || !result) return result ?? planOutdated;

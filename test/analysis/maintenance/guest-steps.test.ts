@@ -3,9 +3,9 @@ import type { Maintenance } from '../../../src/analysis/maintenance/plan';
 import { planMaintenance } from '../../../src/analysis/maintenance/planner';
 import { maintenanceView } from '../../../src/presentation/maintenance/plan';
 import { describeDisplaced } from '../../../src/presentation/maintenance/sentences';
-import { maintenanceText, stepLines } from '../../../src/presentation/maintenance/text';
+import { maintenanceText } from '../../../src/presentation/maintenance/text';
 import { runToEnd } from '../../../src/util/slices';
-import { checklistOf } from '../../interchange/export/checklist-of';
+import { maintenanceScript } from '../../../src/presentation/maintenance/script';
 import { clusterOf } from '../../support/design';
 
 const hosts = (version: string): string => `cluster C { version = "${version}"  quorum { witness = "//FS/C" } }
@@ -30,9 +30,18 @@ function planOf(text: string): Maintenance {
   return runToEnd(planMaintenance(clusterOf(text), { order: undefined, update_ms: 1_200_000 }));
 }
 
-const moves = 'Before A, move R to V2 in its guest cluster. Before B, move R to V1 in its guest cluster.';
-const drains =
-  'Before A, drain NLB member V1. After A, start NLB on V1. Before B, drain NLB member V2. After B, start NLB on V2.';
+const moves = 'A: move_role R V2, B: move_role R V1';
+const drains = 'A: drain_nlb_host V1, A: start_nlb_host V1, B: drain_nlb_host V2, B: start_nlb_host V2';
+
+function guestStepsOf({ steps }: Maintenance): string {
+  const texts = steps.flatMap(({ host, guestSteps }) =>
+    [...guestSteps.before, ...guestSteps.after].map((step) => {
+      if (step.action === 'wait_for_witness') return `${host}: ${step.action}`;
+      return `${host}: ${step.action} ${'member' in step ? step.member : `${step.group.name} ${step.to}`}`;
+    }),
+  );
+  return texts.join(', ');
+}
 
 describe('the steps for guests', () => {
   // prettier-ignore
@@ -40,19 +49,18 @@ describe('the steps for guests', () => {
     ['members that move live', hosts('2022') + members('B') + service + nlb, ''],
     ['saved members', saved + service, moves],
     ['members that are not clustered', unclustered + service, moves],
-    ['members that the plan gathers', old + service, moves.replace('B, ', 'B, move V1 to A by quick migration, then ')],
+    ['members that the plan gathers', old + service, moves.replace('B: ', 'B: move_member V1 A, B: ')],
     ['members that one drain saves together', hosts('2022') + members('A', 'priority = low') + service + nlb, ''],
     ['a role with one possible owner', saved + guest('generic_service S { possible_owners = [V1] }'), ''],
-    ['a guest cluster that loses quorum anyway', old + guest('generic_service S', ''), ''],
-    ['an availability group', saved + database, 'Before A, fail over R to V2 in SQL Server. Before B, fail over R to V1 in SQL Server.'],
+    ['a guest cluster that loses quorum with its first member', old + guest('generic_service S', ''), 'A: move_role R V2'],
+    ['an availability group', saved + database, moves],
     ['an asynchronous replica', saved + database.replace('replica V2', 'replica V2 { mode = asynchronous }'), ''],
     ['NLB members', saved + nlb, drains],
     ['NLB members that are not clustered', unclustered + nlb, drains],
     ['NLB members that another cluster needs', `${saved + nlb}nlb_cluster M { members = [V1, V2]  minimum = 2 }`, ''],
     ['a role that moves more slowly than its member', saved.replace('= 2GB', '= 256MB') + guest('generic_service S { online_time = 2m }') + nlb, drains],
   ])('of %s', (_, text, expected) => {
-    const plan = planOf(text);
-    expect(plan.steps.flatMap((step) => stepLines(plan, step)).filter(Boolean).join(' ')).toBe(expected);
+    expect(guestStepsOf(planOf(text))).toBe(expected);
   });
 
   it.each([old, saved, unclustered])('leave only the time of two moves (%#)', (text) => {
@@ -68,9 +76,9 @@ describe('the steps for guests', () => {
   ])('are explained in the text, on the page and in the checklist: %s', (sentence, text) => {
     const cluster = clusterOf(text);
     const plan = planOf(text);
-    expect(JSON.stringify(maintenanceText(cluster, plan))).toContain(sentence);
+    expect(JSON.stringify(maintenanceText(cluster, { plan, questions: [] }))).toContain(sentence);
     expect(JSON.stringify(maintenanceView(cluster, plan))).toContain(sentence);
-    expect(checklistOf(cluster, plan)).toContain(sentence);
+    expect(maintenanceScript(cluster, plan)).toContain(sentence);
   });
 
   it('say where they leave a role', () => {
@@ -89,6 +97,6 @@ describe('the steps for guests', () => {
     ['run nlb.exe stop.', saved + nlb],
     ['run nlb.exe stop.', old + nlb],
   ])('are in the checklist: %s', (command, text) => {
-    expect(checklistOf(clusterOf(text), planOf(text))).toContain(command);
+    expect(maintenanceScript(clusterOf(text), planOf(text))).toContain(command);
   });
 });

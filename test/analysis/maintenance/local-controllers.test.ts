@@ -1,12 +1,6 @@
 import { expect, it } from 'vitest';
-import { describeWarnings } from '../../../src/presentation/maintenance/advice';
-import {
-  describeDisplaced,
-  describeObstacles,
-  groupInterruptions,
-} from '../../../src/presentation/maintenance/sentences';
-import { stepLines } from '../../../src/presentation/maintenance/text';
-import { checklistOf } from '../../interchange/export/checklist-of';
+import { describeObstacles, groupInterruptions } from '../../../src/presentation/maintenance/sentences';
+import { maintenanceScript } from '../../../src/presentation/maintenance/script';
 import { clusterOf } from '../../support/design';
 import { maintenanceOf } from '../../support/questions';
 
@@ -29,7 +23,7 @@ it.each([
     ${more}`);
     const { plan } = maintenanceOf(cluster);
     expect(plan.isPossible).toBe(isPossible);
-    expect(describeWarnings(plan).length === 0).toBe(isPossible);
+    expect(describeObstacles(plan).length === 0).toBe(isPossible);
   },
 );
 
@@ -66,16 +60,16 @@ it.each([
   ['2022', 'priority = low'],
 ])('the checklist of %s asks for what its plan relies on in guests', (version, priority) => {
   const cluster = clusterOf(withGuests('DC2', priority).replace('2022', version));
-  const checklist = checklistOf(cluster, maintenanceOf(cluster).plan);
-  expect(checklist).toContain('Check that a domain controller that is not on A serves.');
-  expect(checklist).toContain('Wait until the witness of the guest cluster G is online.');
-  expect(checklist).toContain('Wait until all nodes and witnesses of these clusters in virtual machines are up');
+  const checklist = maintenanceScript(cluster, maintenanceOf(cluster).plan);
+  expect(checklist).toContain('Check that the domain controller DC2 serves.');
+  expect(checklist).toContain('Wait until the witness of G is online.');
+  expect(checklist).toContain('Wait until all members and witnesses of G are up');
 });
 
 it('the checklist waits for a guest witness before the failback interrupts a member', () => {
   const cluster = clusterOf(withGuests('DC1', 'priority = low'));
-  const checklist = checklistOf(cluster, maintenanceOf(cluster).plan);
-  expect(checklist).toMatch(/guest cluster G is online.*\s+.*Resume-ClusterNode -Name 'A'/);
+  const checklist = maintenanceScript(cluster, maintenanceOf(cluster).plan);
+  expect(checklist).toMatch(/witness of G is online.*\s+.*Resume A.*\s+.*Resume-ClusterNode -Name 'A'/);
 });
 
 const pinned = 'group P { owner = A  virtual_machine P { possible_owners = [A] } }';
@@ -104,7 +98,7 @@ it.each([
   expect(plan.interrupted.filter(({ service }) => service.name === 'G')).toMatchObject([{ why: 'moved', ms: 8000 }]);
 });
 
-it('does not delay a failback that frees the memory for a stopped role', () => {
+it('starts a role that it has stopped for memory, although a failback has to wait for a witness', () => {
   const cluster = clusterOf(String.raw`cluster C { version = "2019"  quorum { witness = "//NAS/W" } }
     defaults { node { memory = 64GB  memory_reserve = 4GB }  virtual_machine { memory = 4GB } }
     node A  node B
@@ -117,23 +111,19 @@ it('does not delay a failback that frees the memory for a stopped role', () => {
   const { plan } = maintenanceOf(cluster);
   expect(plan.steps.find(({ host }) => host === 'A')).toMatchObject({
     stoppedFirst: [{ name: 'X' }],
-    noFailback: undefined,
+    noFailback: 'guest_witness',
   });
   expect(plan.interrupted.filter(({ staysDown }) => staysDown)).toEqual([]);
 });
 
 it.each([
-  [
-    '',
-    'Before you resume A, wait until the witness of G is online.',
-    "Resume-ClusterNode -Name 'A' -Failback Immediate",
-  ],
-  [pinned, 'Resume A without failback.', "Resume-ClusterNode -Name 'A' -Failback NoFailback"],
-])('the plan and the checklist say how to resume a node beside %j', (more, line, command) => {
+  ['', 'Wait until the witness of G is online.', "Resume-ClusterNode -Name 'A' -Failback Immediate"],
+  [pinned, 'Resume A. The roles stay where they are', "Resume-ClusterNode -Name 'A' -Failback NoFailback"],
+])('the checklist says how to resume a node beside %j', (more, line, command) => {
   const cluster = clusterOf(`${withGuests('DC1', 'priority = low')}\n${more}`);
   const { plan } = maintenanceOf(cluster);
-  expect(plan.steps.flatMap((step) => stepLines(plan, step))).toContain(line);
-  expect(checklistOf(cluster, plan)).toContain(command);
+  expect(maintenanceScript(cluster, plan)).toContain(line);
+  expect(maintenanceScript(cluster, plan)).toContain(command);
 });
 
 it('says that a guest cluster loses quorum if a member moves together with its witness', () => {
@@ -163,8 +153,6 @@ it('starts a stopped role where there is memory, if no failback frees its own no
     group S2 { owner = B  priority = low  virtual_machine S2 }
     guest_cluster G { members = [S1, S2]  quorum { witness = "\\\\FS\\G" }  group R { generic_service Orders } }`);
   const { plan } = maintenanceOf(cluster);
-  expect(checklistOf(cluster, plan)).toMatch(
-    /Move-ClusterGroup -Name 'FS' -Node 'B'.*\s+Start-ClusterGroup -Name 'FS'/,
-  );
-  expect(describeDisplaced(plan)).toMatch(/FS is on B.* was not simulated/);
+  expect(plan.steps.at(-1)).toMatchObject({ stoppedFirst: [{ name: 'FS' }], noFailback: 'guest_witness' });
+  expect(plan.interrupted.filter(({ staysDown }) => staysDown)).toEqual([]);
 });

@@ -150,6 +150,12 @@ describe('planMaintenance', () => {
     expect(plan.displaced).toEqual([]);
   });
 
+  it('names the shortage for which it stops a role', () => {
+    const cluster = clusterOf(smallDesign(2, ['40@H1', '40@H2']).replace('owner = H1', 'owner = H1  priority = high'));
+    const plan = runToEnd(planMaintenance(cluster, { order: ['H1'], update_ms }));
+    expect(plan.steps).toMatchObject([{ stoppedFirst: [{ name: 'V2' }], shortage: { groups: ['V1'] } }]);
+  });
+
   it('gives each reason for which a virtual machine is interrupted, with its time', () => {
     const cluster = clusterOf(
       [
@@ -339,11 +345,11 @@ group VM { owner = H1  virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorag
 
   it.each<readonly [string, string, readonly string[], readonly string[]]>([
     ['nothing if the drain finds memory', smallDesign(3, ['20@H1', '20@H2', '20@H3']), [], []],
-    ['another one away from the target', split, ['V3 H3', 'V1 H2'], []],
+    ['another one away from the target', split, ['V2 H3', 'V1 H2'], []],
     [
       'the same instead of stopping one of lower priority',
       split.replace('owner = H1', 'owner = H1  priority = high'),
-      ['V3 H3', 'V1 H2'],
+      ['V2 H3', 'V1 H2'],
       [],
     ],
     [
@@ -352,17 +358,17 @@ group VM { owner = H1  virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorag
       ['V2 H2'],
       [],
     ],
-    ['none that may not run elsewhere', withSetting(split, 'V3', 'possible_owners = [H2]'), ['V2 H3', 'V1 H2'], []],
+    ['none that may not run elsewhere', withSetting(split, 'V2', 'possible_owners = [H2]'), ['V3 H3', 'V1 H2'], []],
     [
       'none to a node with a role of its anti-affinity class',
-      split.replaceAll(/group V[34] \{/g, '$& anti_affinity_class_names = ["A"] '),
-      ['V2 H3', 'V1 H2'],
+      split.replaceAll(/group V[24] \{/g, '$& anti_affinity_class_names = ["A"] '),
+      ['V3 H3', 'V1 H2'],
       [],
     ],
     [
       'what helps, although another one stays',
       withSetting(smallDesign(3, [...splitMemory, '4@H1']), 'V5', 'possible_owners = [H1]'),
-      ['V3 H3', 'V1 H2'],
+      ['V2 H3', 'V1 H2'],
       ['V5'],
     ],
     ['nothing if no move helps', smallDesign(3, ['40@H1', '36@H2', '36@H3']), [], ['V1']],
@@ -404,13 +410,13 @@ group VM { owner = H1  virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorag
     const text = smallDesign(4, ['49@H2', '13@H1', '40@H1']);
     const risks = [10, 45].map((minutes) => {
       const request = { order: ['H4'], update_ms: minutes * 60_000 };
-      const { steps, isAfterSettling } = runToEnd(planMaintenance(clusterOf(text), request));
-      return { host: steps[0]?.risk?.host, isAfterSettling };
+      const { steps, otherStart } = runToEnd(planMaintenance(clusterOf(text), request));
+      return { host: steps[0]?.risk?.host, inOtherStart: otherStart?.hostsWithoutReserve };
     });
     // The short update ends before the load balancer first runs, so only the later start shows its risk.
     expect(risks).toEqual([
-      { host: 'H2', isAfterSettling: true },
-      { host: 'H2', isAfterSettling: false },
+      { host: 'H2', inOtherStart: ['H4'] },
+      { host: 'H2', inOtherStart: [] },
     ]);
   });
 

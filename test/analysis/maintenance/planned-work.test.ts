@@ -5,8 +5,9 @@ import type { Maintenance } from '../../../src/analysis/maintenance/plan';
 import { planMaintenance } from '../../../src/analysis/maintenance/planner';
 import { findWorkElements } from '../../../src/analysis/maintenance/work-element';
 import { runToEnd } from '../../../src/util/slices';
+import { violationsAmong } from '../../laws/law';
+import { safetyOfWork } from '../../laws/subjects/plans';
 import { clusterOf } from '../../support/design';
-import { plannedWorkViolations } from './planned-work-laws';
 
 function machine(name: string, owner: string, gb: number, rest = '', volume = 'V1'): string {
   const files = `vhd "C:\\ClusterStorage\\${volume}\\${name}.vhdx"`;
@@ -49,9 +50,9 @@ const withCloud = 'version = "2022"  quorum { witness = "account" }';
 
 function planFor(text: string, ...of: string[]): Maintenance {
   const cluster = clusterOf(text);
-  for (const element of of.flatMap((name) => findWorkElements(cluster, name)))
-    expect(plannedWorkViolations(cluster, element)).toEqual([]);
-  return runToEnd(planMaintenance(cluster, { of, order: undefined, update_ms: 4 * 3_600_000 }));
+  const plan = runToEnd(planMaintenance(cluster, { of, order: undefined, update_ms: 4 * 3_600_000 }));
+  expect(violationsAmong([...safetyOfWork(cluster, plan)])).toEqual([]);
+  return plan;
 }
 
 function namesOf(services: readonly { readonly name: string }[]): string {
@@ -180,7 +181,7 @@ describe('where memory is short', () => {
     const roles = [machine('R1', 'A1', 40), machine('R2', 'A2', 60), machine('S', 'H1', 35), machine('L', 'H2', 55)];
     const plan = planFor(rooms({ roles }), 'site Hall');
     expect(plan.interrupted).toEqual([]);
-    expect(actionsOf(plan, 'move group')).toMatch(/^move group L to A1 live, move group S to A2 live, /);
+    expect(actionsOf(plan, 'move group')).toBe('move group L to A1 live, move group L to H2 live');
   });
 });
 
@@ -286,6 +287,16 @@ it('drains only the node that would drop out of the cluster, although another lo
   expect(actionsOf(planFor(design, 'switch SW1'), 'shutdown node')).toBe('shutdown node N2');
 });
 
+it('shuts down only those of the nodes behind a switch that have roles to lose', () => {
+  const behind = 'adapter L { switch = SW1  networks = [LAN] }';
+  const design = `cluster C { version = "2022"  auto_balancer_mode = off  quorum { witness = "cloudaccount" } }
+    switch SW1 { uplinks = [SW2] }\nswitch SW2\nnetwork LAN\nnetwork Heartbeat { role = cluster }
+    defaults { node { memory = 64GB  adapter H { switch = SW2  networks = [Heartbeat] } } }
+    node N1 { ${behind} }\nnode N2 { ${behind} }\nnode N3 { ${behind.replace('SW1', 'SW2')} }\nnode N4 { ${behind.replace('SW1', 'SW2')} }
+    group R { owner = N1  preferred_owners = [N1, N3]  ip_address A { network = LAN  possible_owners = [N1, N3] } }`;
+  expect(actionsOf(planFor(design, 'switch SW1'), 'shutdown node')).toBe('shutdown node N1');
+});
+
 it.each([
   ['N1', 'N2'],
   ['N2', 'N1'],
@@ -383,6 +394,14 @@ describe('a virtual machine on a node with other processors', () => {
       'node N1',
     );
     expect(namesOf(plan.interrupted.map(({ service }) => service))).toBe('A B');
+  });
+
+  it('hands the roles of its guest cluster over before each restart, on the way back too', () => {
+    const guest =
+      'guest_cluster G { members = [A, B]  quorum { witness = "account" }  group R { owner = A  generic_service S } }';
+    const plan = planFor(mixed(machine('A', 'N1', 8), machine('B', 'N1', 8), guest), 'node N1');
+    const ofGuest = plan.interrupted.filter(({ service }) => service.name === 'G');
+    expect(ofGuest.map(({ why }) => why)).toEqual(['moved']);
   });
 
   it('moves live if a lower priority can restart instead', () => {

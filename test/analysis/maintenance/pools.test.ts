@@ -10,7 +10,7 @@ import { clusterOf } from '../../support/design';
 function planned(design: string) {
   const cluster = clusterOf(design);
   const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 1_200_000 }));
-  return { plan, text: layOut(maintenanceText(cluster, plan), pipe, true) };
+  return { plan, text: layOut(maintenanceText(cluster, { plan, questions: [] }), pipe, true) };
 }
 
 describe('the maintenance of a pool', () => {

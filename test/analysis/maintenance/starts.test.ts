@@ -45,12 +45,6 @@ it.each([
     `${settled} From the placement as written, V1 is down for longer (up to 5 min 11 s at a time).`,
   ],
   [
-    4,
-    '',
-    'N1:8:high N1:4 N1:16:high N1:24 N2:32:high N2:24',
-    `${asWritten} After the cluster has redistributed its roles, no second node may fail while N0 is updated.`,
-  ],
-  [
     3,
     'move_first = true',
     'N1:40:low N1:4:high N0:16 N1:16:high N0:40',
@@ -58,6 +52,11 @@ it.each([
   ],
 ])('a plan for %i nodes with "%s" and %s says: %s', (nodes, settings, machines, sentences) => {
   expect(describePlanStarts(planOf(designWith(nodes, settings, machines)))).toBe(sentences);
+});
+
+it('a step has the risk of a second failure that only the other start has', () => {
+  const { steps, otherStart } = planOf(designWith(4, '', 'N1:8:high N1:4 N1:16:high N1:24 N2:32:high N2:24'));
+  expect([otherStart?.hostsWithoutReserve, steps[0]?.risk?.isAfterSettling]).toEqual([['N0'], true]);
 });
 
 describe('a design whose load balancer takes the memory that a drain needs', () => {
@@ -90,7 +89,7 @@ describe('a design whose load balancer takes the memory that a drain needs', () 
     ['text', settled],
     ['json', '"from":"settled"'],
     ['scenario', `# ${settled}\n  at 1h drain node N0`],
-    ['powershell', `Write-Host '${settled}'`],
+    ['powershell', settled],
   ])('names that start in the format %s', async (format, words) => {
     const { stdout, status } = await run(['maintenance', '-', '--format', format], text);
     expect([status, stdout]).toEqual([1, expect.stringContaining(words)]);

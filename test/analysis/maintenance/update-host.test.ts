@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { planMaintenance } from '../../../src/analysis/maintenance/planner';
-import { stepLines } from '../../../src/presentation/maintenance/text';
 import { runToEnd } from '../../../src/util/slices';
-import { checklistOf } from '../../interchange/export/checklist-of';
+import { maintenanceScript } from '../../../src/presentation/maintenance/script';
 import { clusterOf } from '../../support/design';
+import { measuresOf } from '../../support/plan-steps';
 
 /** A virtual machine that is saved on one node fails on the other. */
 function design(first: string, second: string): string {
@@ -33,8 +33,8 @@ describe('the next step of a plan', () => {
       [{ group: 'S2', to: 'B' }],
     ]);
     expect(plan.interrupted.filter(({ ms }) => ms > (minutes + 5) * 60_000)).toEqual([]);
-    expect(plan.steps.flatMap((step) => stepLines(plan, step))).toContain('After A, start S1 on A.');
-    expect(checklistOf(cluster, plan)).toMatch(
+    expect(measuresOf(cluster, plan)).toContain('A: If S1 has failed on another node, move it to A and start it');
+    expect(maintenanceScript(cluster, plan)).toMatch(
       /Move-ClusterGroup -Name 'S1' -Node 'A'.*\s+Start-ClusterGroup -Name 'S1'/,
     );
   });

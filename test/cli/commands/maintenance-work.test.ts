@@ -59,9 +59,9 @@ describe('hacluster maintenance --of', () => {
     const { stdout } = await plan(rooms, '--of|site North|--for|1h');
     expect(stdout).toMatch(/^ {2}RDS +22:00 to 23:\d\d +1 h \d+ min$/m);
     expect(stdout).toMatch(
-      /^ {2}22:00 {2}Shut down RDS\.\n +S lacks [^]*Shut down NAS, then SW1, and turn off site North\.\n {2}23:0\d {2}Turn on /m,
+      /^ {2}22:00 {2}Shut down RDS\. S lacks [^]*Shut down NAS, then SW1, and turn off site North\.\n.*way back.*\n {2}23:0\d {2}Turn on /m,
     );
-    expect(stdout).toMatch(/Failures of .*switches.* are left out: only nodes are tried/);
+    expect(stdout).toMatch(/^Not tested:\n {2}- Only nodes are tried as a second failure\.$/m);
     expect(stdout).not.toMatch(/updated|restarts|Not in this plan/);
   });
 
@@ -84,7 +84,7 @@ storage Pool { kind = storage_spaces_direct }
 disk V1 { storage = Pool  resiliency = four_copies  shared_volume = true  volume "C:\ClusterStorage\V1" }
 ${machine('DB', 'A2', '1GB')}`;
     expect((await plan(pool, '--of|R1')).stdout).toMatch(
-      /22:20 {2}Resume A1 and A2, and move the roles back\.\n {2}22:20 {2}Move DB to A2\.\n {2}22:20 {2}Wait until/,
+      /22:20 {2}Resume A1 and A2, and move the roles back\.\n {2}22:20 {2}Move DB to A2\.\n {2}22:20 {2}[^]*no storage job runs/,
     );
   });
 

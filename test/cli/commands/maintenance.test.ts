@@ -19,8 +19,8 @@ describe('hacluster maintenance', () => {
   const planned = put(folder, 'planned.hacluster', design.replace('"2022"', `$&  ${settings}`));
 
   it.each([
-    [[], /^ +B .* 45 min[^]*^ +A 1 /m],
-    [['--update-time', '10m', '--order', 'A 1,B'], /^ +A 1 .* 10 min[^]*^ +B /m],
+    [[], /^Node B, 20:00 to 20:45:[^]*^Node A 1, /m],
+    [['--update-time', '10m', '--order', 'A 1,B'], /^Node A 1, 20:00 to 20:11:[^]*^Node B, /m],
   ])('follows the design, unless %j override it', async (options, expected) => {
     expect((await run(['maintenance', planned, ...options])).stdout).toMatch(expected);
   });
@@ -83,18 +83,17 @@ guest_cluster G { members = [S1, S2]  quorum { witness = "\\FS\G" }  group R { g
   });
 
   it.each<readonly [string, string, string]>([
-    ['the time of a drain', design, '  A 1   22:00   50 s  20 min    50 s  VM to B\n'],
+    ['what a drain moves', design, 'Drain A 1. 1 VM, 4 GB: VM to B.\n'],
     ['the speed of live migrations', design, 'a network of 1 Gbit/s and take 12.3 s for each GB.'],
     [
       'an interruption',
       design.replace('owner', 'priority = low  owner'),
       'Saving and restoring take 25.6 s for each GB, unless',
     ],
-    ['many moves by their number', smallDesign(2, Array<string>(5).fill('1@H1')), '5 roles to H2\n'],
     [
-      'moves to another site',
-      `${smallDesign(2, Array<string>(5).fill('1@H1')).replaceAll(/node H(\d) \{/g, '$& site = S$1 ')}\nsite S1\nsite S2`,
-      '5 roles to H2 (5 to another site)\n',
+      'many moves by their number',
+      smallDesign(2, Array<string>(7).fill('1@H1')),
+      '7 VMs, 7 GB: V1, V2, V3, V4 and 3 more to H2.',
     ],
   ])('explains %s', async (_, text, expected) => {
     const { stdout } = await run(['maintenance', put(folder, 'explained.hacluster', text), '--verbose']);
@@ -127,7 +126,7 @@ guest_cluster G { members = [S1, S2]  quorum { witness = "\\FS\G" }  group R { g
       'storage S { kind = storage_spaces_direct }\ndisk D { storage = S  shared_volume = true  volume "C:\\ClusterStorage\\D" }\n';
     const onPool = design.replace('4GB', '4GB  vhd "C:\\ClusterStorage\\D\\vm.vhdx"') + pool;
     const { stdout } = await run(['maintenance', put(folder, 'pool.hacluster', onPool)]);
-    expect(stdout).toMatch(/^The next node must wait for the storage repair\.$/m);
+    expect(stdout).toMatch(/no storage job runs\. All copies of the data are up to date after 29 min[^]*^Node B/m);
   });
 
   it('stops other virtual machines before a drain that needs their memory', async () => {
@@ -135,7 +134,7 @@ guest_cluster G { members = [S1, S2]  quorum { witness = "\\FS\G" }  group R { g
     const other = 'group "VM 2" { owner = B  virtual_machine "VM 2" { memory = 20GB } }\n';
     const preempting = put(folder, 'preempt.hacluster', full + other);
     const { stdout, status } = await run(['maintenance', preempting]);
-    expect(stdout).toContain('Before A 1, stop VM 2 to free memory.');
+    expect(stdout).toContain('Shut down VM 2. Other roles need the memory of VM 2.');
     expect(stdout).toContain('× During the updates, VM 2 is off for ');
     expect(status).toBe(1);
     const scenario = (await run(['maintenance', preempting, '--format', 'scenario'])).stdout;
@@ -154,11 +153,7 @@ guest_cluster G { members = [S1, S2]  quorum { witness = "\\FS\G" }  group R { g
         'the live moves that avoid an outage',
         high(smallDesign(3, splitMemory)),
         0,
-        [
-          'No role is interrupted',
-          'Before H1, move live: V3 from H2 to H3, then V1 from H1 to H2.\n',
-          'After H1, move back live: V1 from H2 to H1, then V3 from H3 to H2.\n',
-        ],
+        ['No role is interrupted', 'Move V2 to H3, then V1 to H2. ', 'Move V1 to H1, then V2 to H2.\n'],
         ['What to do', savedRate],
       ],
       [
@@ -212,7 +207,7 @@ guest_cluster G { members = [S1, S2]  quorum { witness = "\\FS\G" }  group R { g
         ),
         0,
         ['V (saved) to H2', savedRate],
-        ['restarted'],
+        ['(restarted)'],
       ],
       [
         'no outage for those that move live at the shutdown',
@@ -220,17 +215,17 @@ guest_cluster G { members = [S1, S2]  quorum { witness = "\\FS\G" }  group R { g
           .replace('owner = H1', '$&  priority = low')
           .replace('quorum', 'domain_controllers = [V1]  $&'),
         1,
-        ['V4 to H2 at the shutdown'],
+        ['V4 to H2 at the shutdown.'],
         ['Announce'],
       ],
       [
-        'a move at the shutdown that ends after the restart',
+        'the role that it stops, so that another need not move at the shutdown',
         high(smallDesign(2, ['56@H1', '30@H2'], 'node H3 { memory = 40GB  processor_generation = "New" }'))
           .replaceAll('64GB', '64GB  processor_generation = "Old"')
           .replace('30GB', '30GB  offline_action = shut_down'),
         1,
-        ['V1 (saved) to H2 at the shutdown'],
-        ['is off while'],
+        ['Shut down V2.', 'V1 to H2.'],
+        ['at the shutdown'],
       ],
     ]),
   )('names %s', async (_, text, status, present, absent) => {
@@ -261,7 +256,7 @@ guest_cluster G { members = [S1, S2]  quorum { witness = "\\FS\G" }  group R { g
     const witness = '"2008R2"  quorum { witness = "\\\\\\\\FILES\\\\Witness" }';
     const old = put(folder, 'r2.hacluster', design.replace('"2022"', witness));
     const { stdout } = await run(['maintenance', old]);
-    expect(stdout).toContain('  VM to B\n');
+    expect(stdout).toContain('Move VM to B.');
     expect(stdout).toMatch(/^[√!×] Both nodes are updated by .*\.\nNo role is interrupted\./);
     expect(stdout).not.toContain('Afterwards');
   });
@@ -303,7 +298,7 @@ group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depen
       expect.stringContaining(why),
     ]);
     expect(text.stdout).not.toContain('priority = low');
-    expect(script.stdout).toContain(`# WARNING: This plan has an outage.\r\n# ${why}\r\n`);
+    expect(script.stdout).toContain(why);
     expect([text.status, script.status]).toEqual([1, 1]);
   });
 
@@ -314,7 +309,7 @@ group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depen
       status: 0,
       stdout: '',
     });
-    expect(readFileSync(output, 'utf8')).toMatch(/^\uFEFF# Maintenance[^]*Read-Step 'Büro-01'\r\n/);
+    expect(readFileSync(output, 'utf8')).toMatch(/^\uFEFF# Maintenance[^]*Invoke-Drain 'Büro-01'\r\n/);
     expect(await run(['maintenance', file, '-o', file])).toMatchObject({ status: 2 });
     expect(readFileSync(file, 'utf8')).toBe(design);
   });
@@ -327,11 +322,11 @@ group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depen
 
   it('updates asynchronous replicas, then synchronous ones, then the primary', async () => {
     const { stdout } = await run(['maintenance', 'examples/availability-group.hacluster', '--verbose']);
-    expect(stdout.match(/(?<=^ {2})\w+(?= +\d+:\d\d(?! to))/gm)).toEqual(['DR', 'DB2', 'DB1']);
+    expect(stdout.match(/(?<=^Node )\w+/gm)).toEqual(['DR', 'DB2', 'DB1']);
     expect(stdout).toContain(
       'Sales is interrupted for 16 s.\nFor 1 h 40 min, while DB2 or DB1 is updated, no second node',
     );
-    expect(stdout).toContain('Before DB1, fail over Sales to DB2, in SQL Server.');
+    expect(stdout).toContain('Fail Sales over to DB2 in SQL Server.');
     expect(stdout).toContain('Move availability groups only in SQL Server.');
     expect(stdout).not.toMatch(/0 virtual machines|live migration/);
   });
@@ -360,7 +355,7 @@ group G { owner = A  ${resource} }
 `;
     const { stdout, status } = await run(['maintenance', put(folder, 'stretched.hacluster', stretched)]);
     expect(stdout).toMatch(interrupted);
-    expect(stdout).toMatch(/Update {2}Synchronization.*(\n.* 30 min.*){2}/);
+    expect(stdout).toMatch(/(up to date after 30 min[^]*){2}/);
     expect(status).toBe(0);
   });
 
@@ -385,7 +380,7 @@ node C { memory = 64GB }
       `virtual_machine G1 { host = A  memory = 8GB }
 virtual_machine G2 { host = B  memory = 8GB }
 ${guest('group I { owner = G1  availability_group AG { replica G1  replica G2 } }')}`,
-      /Synchronization.*\n.* 30 min/,
+      /All copies of the data are up to date after \d+ min/,
       /storage repair/i,
     ],
     [

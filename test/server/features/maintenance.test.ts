@@ -12,12 +12,12 @@ import { designWith } from './planning-design';
 
 const viewOf = (design: Design, values: PlanValues) => runToEnd(new MaintenancePlanner(design).view(values));
 
-/** Returns each step as its lines: `22:00 Drain H1: 1 VM, 8 GB: V1 to H2.` */
+/** Returns each step as its lines, without the checks: `Drain H1. 1 VM, 8 GB: V1 to H2.` */
 function linesOf(design: Design, values: PlanValues): readonly (readonly string[])[] {
-  return viewOf(design, values).steps.map(({ instructions, risk }) => [
-    ...instructions.map(({ time, day, text, reason }) =>
-      [time, day, text + (reason && ':'), reason].filter(Boolean).join(' '),
-    ),
+  return viewOf(design, values).steps.map(({ lines, risk }) => [
+    ...lines
+      .filter(({ kind }) => kind === 'step' || kind === 'work')
+      .map(({ text, reason }) => `${text} ${reason}`.trim()),
     ...(risk === null ? [] : [risk]),
   ]);
 }
@@ -72,14 +72,14 @@ describe('the answers of Plan Maintenance', () => {
     const low = machineGroup({ name: 'Low', group: 'owner = HV-03  priority = low', memory: '20GB' });
     const [first, second] = linesOf(designWith([20, 20], 'priority = high', low), {});
     expect(first?.at(-1)).toMatch(/^No other node takes Low\./);
-    expect(second?.[0]).toMatch(/^\d+:\d+ Shut down Low/);
+    expect(second?.[0]).toMatch(/^Shut down Low/);
   });
 
   // prettier-ignore
   it.each([
-    [smallDesign(3, splitMemory), 'Move V3 to H3, then V1 to H2, and drain H1'],
-    [smallDesign(3, splitMemory), 'Move V1 to H1, then V3 to H2'],
-    [smallDesign(2, ['8@H1']), '22:00 Drain H1: 1 VM, 8 GB: V1 to H2.'],
+    [smallDesign(3, splitMemory), 'Move V2 to H3, then V1 to H2.'],
+    [smallDesign(3, splitMemory), 'Move V1 to H1, then V2 to H2.'],
+    [smallDesign(2, ['8@H1']), 'Drain H1. 1 VM, 8 GB: V1 to H2.'],
     [smallDesign(2, ['8@H1']).replace('owner', 'priority = low  owner'), 'V1 (saved) to H2. Saving and restoring V1 take 3 min 27 s.'],
     [smallDesign(2, [], 'virtual_machine P { host = H1  memory = 8GB }'), 'Saving P takes 1 min 43 s.'],
     [smallDesign(2, [], 'virtual_machine P { host = H1  memory = 8GB }'), 'Restoring P takes 1 min 43 s.'],
@@ -145,14 +145,13 @@ describe('the plan for an element', () => {
   });
 
   it('has the instructions with their times, and names a new day once', () => {
-    const { instructions = [] } = viewOf(rooms, north).steps[0] ?? {};
-    const work = instructions.filter(({ isWork }) => isWork);
-    expect(work.map(({ text, day }) => [text, day])).toEqual([
-      ['Shut down NAS and DC1, then SW1, and turn off site North', ''],
-      ['Turn on site North', '+1 day'],
+    const { lines = [] } = viewOf(rooms, north).steps[0] ?? {};
+    expect(lines.filter(({ kind }) => kind === 'work').map(({ text, day }) => [text, day])).toEqual([
+      ['Shut down NAS and DC1, then SW1, and turn off site North.', ''],
+      ['Turn on site North: SW1, then NAS and DC1, then N1 and N2.', '+1 day'],
     ]);
-    expect(instructions.filter(({ day }) => day !== '')).toHaveLength(1);
-    expect(instructions[0]).toMatchObject({ time: '22:00', text: 'Remove the witness' });
+    expect(lines.filter(({ day }) => day !== '')).toHaveLength(1);
+    expect(lines[0]).toMatchObject({ time: '22:00', kind: 'check' });
   });
 });
 
@@ -210,8 +209,9 @@ describe('the fields and buttons of Plan Maintenance', () => {
     ['setDuration', { element: 'site:West' }, { refused: matching(/update_time = 45m/) }],
     ['stepThroughPlan', north, { name: 'Maintenance of site North' }],
     ['addScenario', north, { refused: matching(/^scenario "Maintenance of site North" \{[^]*shutdown site/) }],
-    ['saveChecklist', north, { suffix: '-maintenance-site-North.ps1' }],
-    ['saveChecklist', {}, { suffix: '-maintenance.ps1' }],
+    ['saveChecklist', north, { kind: 'saveReport', suffix: 'maintenance-site-North' }],
+    ['saveScript', north, { suffix: '-maintenance-site-North.ps1' }],
+    ['saveScript', {}, { suffix: '-maintenance.ps1' }],
     ['copyAnnouncement', north, { kind: 'copy', text: matching(/^Desktops: 22:00 to 2:\d\d \(\+1 day\)$/) }],
   ])('%s with %j', (action, values, expected) => {
     expect(act(action, values, '45 min')).toMatchObject(expected);
@@ -219,7 +219,7 @@ describe('the fields and buttons of Plan Maintenance', () => {
 
   it('names a file with the letters and digits of an element', () => {
     const design = designWith([4], '', 'switch "Süd/1: core"');
-    const result = act('saveChecklist', { element: 'switch:Süd/1: core' }, '', design);
+    const result = act('saveScript', { element: 'switch:Süd/1: core' }, '', design);
     expect(result).toMatchObject({ suffix: '-maintenance-switch-Süd-1-core.ps1' });
   });
 });

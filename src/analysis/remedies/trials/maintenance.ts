@@ -29,7 +29,7 @@ function failuresOf(cluster: Cluster, runs: MaintenanceRuns): Failures {
   return {
     runs: outcomes.map((outcome) => ({ run: outcome.run, outcome })),
     refusals: updates.flatMap(({ refusals }) => refusals),
-    movesHelp: updates.some(({ shortage }) => shortage?.movesHelp),
+    movesHelp: updates.some(({ shortage }) => shortage?.missingMb === 0),
   };
 }
 
