@@ -111,6 +111,19 @@ describe('planning maintenance', () => {
     await page.locator('.view-line', { hasText: 'scenario "Maintenance"' }).waitFor();
   });
 
+  it('saves the checklist, and shows it', async () => {
+    const { page, folder } = window();
+    await frame.getByRole('button', { name: 'Save Checklist…' }).click();
+    await page.locator('.quick-input-widget input.input').waitFor();
+    await page.keyboard.press('Enter');
+    const file = path.join(folder, 'three-node-lab-maintenance.html');
+    await until('the checklist', () => existsSync(file) && readFileSync(file, 'utf8').includes('Before you begin'));
+    const tab = page.getByRole('tab', { name: path.basename(file) });
+    await tab.waitFor();
+    await screenshot(page, 'maintenance-checklist');
+    await tab.getByRole('button', { name: /^Close/ }).click();
+  });
+
   it('saves the PowerShell commands', async () => {
     const { page, folder } = window();
     await frame.getByRole('button', { name: 'Save PowerShell Script…' }).click();

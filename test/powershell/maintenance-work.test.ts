@@ -39,7 +39,7 @@ const allDown = "shut down E1, shut down W1, shut down W2, shut down E2, 'off', 
 const allStarted = "online AD2, 'up', online Shop, online Desk, 'up'";
 const siteOff = "no witness, drain A, shut down A, 'off', 'off', 'on', resume A Immediate";
 const poolOff = `stop cluster, ${onEachNode('Disabled')}, ${onEachNode('shut down')}`;
-const poolOn = "start cluster, pool healthy, online Data, online Shop, 'up'";
+const poolOn = "start cluster, 'check', pool healthy, online Data, online Shop, 'up'";
 const again = "'stop', AGAIN, 'accept', 'resume'";
 
 function drainedFromPause(node: string): string {
@@ -73,12 +73,12 @@ const cases: readonly (readonly [name: string, design: string, of: string, lab: 
   ['changes nothing if it is skipped', rooms, 'site East', { answers: ['accept', 'skip'] }, "'accept', 'skip'"],
   ['does not begin while another node is down', racks, 'rack Left', { storage: 'pool', states: { R2: 'Down' } }, "'begin'", 'The work cannot begin. R2 is Down.'],
   ['goes on after an error', rooms, 'site East', { fails: 'Stop-Computer', goesOnWith: 'begin' }, `${eastPaused}, ${eastDrained}, AGAIN, 'accept', 'begin', 'accept', 'done', offline Desk, resume E1 NoFailback, ${eastDrained}, ${eastDown}, 'off', ${eastBack}`],
-  ['repeats nothing when the nodes are off', rooms, 'site East', { stopsAt: 'Turn off', goesOnWith: 'begin' }, `${eastPaused}, ${eastDrained}, ${eastDown}, 'stop', AGAIN, 'accept', 'begin', 'accept', 'done', offline Desk, 'off', 'off', 'off', 'off', 'done', 'off', ${eastBack}`],
+  ['repeats nothing when the nodes are off', rooms, 'site East', { stopsAt: 'turn off site East\\.', goesOnWith: 'begin' }, `${eastPaused}, ${eastDrained}, ${eastDown}, 'stop', AGAIN, 'accept', 'begin', 'accept', 'done', offline Desk, 'off', 'off', 'off', 'off', 'done', 'off', ${eastBack}`],
   ['asks if a guest does not shut down', rooms, 'site East', { locked: ['Desk'], answers: ['accept', 'begin', 'done', 'check', 'stop'] }, "'accept', 'begin', 'done', no witness, 'check', 'stop'", notTold],
   ['asks before it removes another witness', pair, 'site East', { witnessName: 'Other', answers: ['begin', 'stop'] }, "'begin', 'stop'", notTold],
   ['asks for the password of a witness', pair.replace('Votes"', '$&  local_account = true'), 'site East', {}, `'done', 'begin', ${siteOff}, password typed, ${witness}`],
   ['asks for the key of a cloud witness', cloud, 'site East', { planOf: pair }, `'done', 'begin', ${siteOff}, key typed, witness account`],
-  ['takes volumes offline before their storage', rooms, 'storage SAN', closed, `${allStopped}, offline Data, 'off', ${again}, 'on', online Data, ${allStarted}`],
+  ['takes volumes offline before their storage', rooms, 'storage SAN', closed, `${allStopped}, offline Data, 'off', ${again}, 'on', 'done', online Data, ${allStarted}`],
   ['asks about a virtual machine that the design lacks', racks, 'cluster', { storage: 'pool', ...stranger }, "'accept', 'begin', guest Shop off, offline Shop, 'stop'", notTold],
   ['asks about it before it stops a cluster without a pool', pair, 'cluster', stranger, "'accept', 'begin', guest Shop off, offline Shop, 'stop'", notTold],
   ['asks about it before it shuts its node down', pair, 'node A', stranger, "'begin', drain A, 'stop'", notTold],
@@ -93,7 +93,7 @@ const cases: readonly (readonly [name: string, design: string, of: string, lab: 
   ['switches replicas over', replicas, 'site East', { storage: 'replica', ...closed }, `'begin', 'done', pause E, ${switchedOver('W')}, ${drainedFromPause('E')}, shut down E, 'off', 'off', 'stop', AGAIN, 'resume', 'on', up to date, resume E Immediate, ${switchedOver('E')}`],
   ['shuts down a virtual machine outside the cluster', `${pair}virtual_machine Own { host = A  memory = 1GB }`, 'node A', {}, "'accept', 'begin', guest Own off, drain A, shut down A, 'on', guest Own on, 'up', resume A Immediate"],
   ['starts a domain controller before its cluster', `${pair.replace('[AD]', '[Own]')}virtual_machine Own { host = A  memory = 1GB }`, 'cluster', {}, "'accept', 'done', 'begin', guest Shop off, offline Shop, guest Own off, stop cluster, shut down A, shut down B, 'off', 'off', 'on', 'on', guest Own on, 'up', online Shop, 'up'"],
-  ['starts volumes before the roles of a paused node', pair.replace('node A {', '$& state = paused'), 'storage SAN', { states: { A: 'Paused' } }, "'accept', 'begin', guest Shop off, offline Shop, offline Data, 'off', 'on', online Data, resume A NoFailback, online Shop, 'up', pause A"],
+  ['starts volumes before the roles of a paused node', pair.replace('node A {', '$& state = paused'), 'storage SAN', { states: { A: 'Paused' } }, "'accept', 'begin', guest Shop off, offline Shop, offline Data, 'off', 'on', 'done', online Data, resume A NoFailback, online Shop, 'up', pause A"],
   ['does not restart a virtual machine that is back already', otherProcessors, 'node A', { answers: ['resume', 'on', 'up'] }, "'resume', 'on', online Shop, 'up'"],
   ['restarts a virtual machine to move it to other processors', otherProcessors, 'node A', {}, `'begin', pause A, ${restarted('B')}, ${drainedFromPause('A')}, shut down A, 'on', resume A Immediate, ${restarted('A')}`],
   ['moves the role of a guest cluster off a member that it stops', guests, 'node A', { guests: { roles: [{ name: 'Print', owner: 'G1' }] } }, "'accept', 'begin', 'done', Print to G2, 'done', guest G1 off, offline G1, drain A, shut down A, 'on', resume A Immediate, online G1, 'up', 'up'"],

@@ -158,7 +158,7 @@ function Start-Service {
     [CmdletBinding()] param([Parameter(ValueFromPipeline)] $InputObject)
     if ($InputObject.Startup -eq 'Disabled') { throw 'The service is disabled.' }
     $InputObject.HasService = $true
-    $global:Lab.PoolStarting = 8
+    $global:Lab.PoolStarting = 7
 }
 function Get-ClusterQuorum {
     [CmdletBinding()] param([string] $Cluster)

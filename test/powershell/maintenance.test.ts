@@ -198,7 +198,9 @@ describe.runIf(isInstalled)('a maintenance checklist', () => {
         input,
       });
       expect(stdout).toContain('The checklist has stopped');
-      expect(stripVTControlCharacters(stdout)).toMatch(/log: \[\], shown: [^]*Begin with node A[^\n]*\s*$/);
+      expect(stripVTControlCharacters(stdout)).toMatch(
+        /log: \[\], shown: [^]*Begin with node A[^]*Install the updates on A, and restart it\s*$/,
+      );
     },
     120_000,
   );

@@ -42,7 +42,7 @@ function linesOfHtml(html: string): readonly string[] {
 function linesOfMarkdown(markdown: string): readonly string[] {
   const steps = markdown.slice(markdown.indexOf('## Before you begin'));
   return matchesOf(steps, /^(?:- \[ \] (?:\*\*.*?\*\* )?(.*)|\*\*(.*)\*\*)$/gm).map((line) =>
-    line.replaceAll(/\\(.)/g, '$1'),
+    line.replaceAll(/\\([!-/:-@[-`{-~])/g, '$1'),
   );
 }
 
@@ -55,7 +55,7 @@ function linesOfScript(script: string, hasCmdlets: boolean): readonly string[] {
   if (!hasCmdlets) return matchesOf(steps, /^ +# (\S.*?)\r$/gm);
   return matchesOf(steps, /^ +(?:Write-Host|Read-Answer) '((?:[^']|'')*)'/gm)
     .map((line) => line.replaceAll("''", "'").replace(/ If you close this window.*/, ''))
-    .filter((line) => !/^Do this in |Hyper-V Manager\.$/.test(line));
+    .filter((line) => !line.endsWith('Hyper-V Manager.'));
 }
 
 /** Returns the checks, steps and waits that each view shows, in its order. */

@@ -27,12 +27,13 @@ function stopsMachine({ stops }: Measures, machine: VirtualMachine): boolean {
   return stops.some(({ target }) => (target.kind === 'group' ? target.key === machine.group : target === machine));
 }
 
-/** Checks whether an update stops a virtual machine, or has it on its host and does not move it live. */
+/** Checks whether an update or the cluster stops a virtual machine, or whether the update has it on its host and does not move it live. */
 export function interruptsMachine(update: HostUpdate, machine: VirtualMachine): boolean {
-  const { moves, stuck } = update;
+  const { moves, stuck, preempted } = update;
   const { name } = machine;
   return (
     stuck.includes(name) ||
+    preempted.some(({ key }) => key === machine.group) ||
     moves.some((move) => move.machine === name && move.mode !== 'live') ||
     stopsMachine(update.measures, machine)
   );
@@ -96,7 +97,7 @@ export function withWitnessSteps(cluster: Cluster, run: PlanRun, update: HostUpd
   };
 }
 
-/** Returns the members that will be stopped, or are on the leaving nodes now and will not move live. */
+/** Returns the members that will be interrupted, unless they have left the nodes already. */
 function leavingMembers(
   cluster: Cluster,
   run: PlanRun,
@@ -105,8 +106,9 @@ function leavingMembers(
 ): readonly VirtualMachine[] {
   return membersOf(cluster, guest).filter((member) => {
     const group = cluster.groups.get(member.group);
-    const isOnHost = !group || isOn(run.state, group, leavingNodes(measures));
-    return stopsMachine(measures, member) || (isOnHost && measures.guests?.interrupted.includes(member));
+    const hasLeft =
+      group && measures.guests?.targets.has(member.name) && !isOn(run.state, group, leavingNodes(measures));
+    return stopsMachine(measures, member) || (!hasLeft && measures.guests?.interrupted.includes(member));
   });
 }
 

@@ -1,10 +1,10 @@
 /** The choices of the roles that stop where memory is short. */
 import type { Cluster } from '../../model/cluster';
-import { largestFirstBy } from '../../util/arrays';
+import { isSameList, largestFirstBy } from '../../util/arrays';
 import { alternativesByTarget, dependentsOff, isCheaper, priorityOf, rankOf, type Dependent } from './cost';
 import { mayRepeat, type Improvement, type Search } from './improvements';
 import { isDownFor, isForMemory, type Stop, type StopTarget } from './measures';
-import type { Claims } from './memory-plan';
+import { planMemory, type Claims } from './memory-plan';
 import { controllerTargets, targetsNeededBy } from './stop-order';
 import { outcomeOf, type Trial } from './trial';
 
@@ -70,6 +70,20 @@ function withOwnStops(search: Search): Trial {
   return search.attempt({ ...choice, claims: new Map() });
 }
 
+/** Many claims stop the same roles as others have, and need no run of their own. */
+function knownTrialWith({ tried }: Search, like: Trial, claims: Claims): Trial | undefined {
+  const { measures } = like.update;
+  const needed = { ...measures, stops: measures.stops.filter((stop) => !isForMemory(stop)) };
+  const targetsOf = (stops: readonly Stop[]): readonly StopTarget[] =>
+    stops.filter(isForMemory).map(({ target }) => target);
+  const targets = targetsOf(planMemory(like.work.before().snapshot, needed, claims).stops);
+  const known = tried.find(
+    ({ choice, update }) =>
+      choice.claims && choice.nodes === like.choice.nodes && isSameList(targetsOf(update.measures.stops), targets),
+  );
+  return known && { ...known, choice: { ...known.choice, claims } };
+}
+
 export const withBestClaims: Improvement = (search) => {
   const { work, choice, update } = search.best;
   const { cluster } = work.simulator;
@@ -77,7 +91,8 @@ export const withBestClaims: Improvement = (search) => {
   let best = choice.claims ? search.best : withOwnStops(search);
   if (!best.update.measures.stops.some(isForMemory)) return;
   let triesLeft = maxTries;
-  const tryClaims: Trier = (claims) => ((triesLeft -= 1) < 0 ? undefined : search.attempt({ ...choice, claims }));
+  const tryClaims: Trier = (claims) =>
+    knownTrialWith(search, best, claims) ?? ((triesLeft -= 1) < 0 ? undefined : search.attempt({ ...choice, claims }));
   const avoidable = dependentsOff(best).toSorted(largestFirstBy((dependent) => [rankOf(dependent)]));
   for (const dependent of avoidable) best = withMissedRoles(cluster, dependent, best, tryClaims);
   for (const redundant of alternativesByTarget(cluster).keys()) {

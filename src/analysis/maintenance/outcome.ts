@@ -1,13 +1,14 @@
 /** What the work on one element does, with its way back. The search and the verdict both read it from here. */
 import { membersBehind, type Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
-import type { Application } from '../../model/elements';
-import { applicationsOffByDesign, listedOutagesOf, memberOutagesIn } from '../../run/applications';
+import type { Application, Server, VirtualMachine } from '../../model/elements';
+import { failsWith } from '../../model/needs/failures';
+import { domainControllersOf } from '../../model/needs/needs';
+import { applicationsOffByDesign, isOffByDesign, listedOutagesOf, memberOutagesIn } from '../../run/applications';
 import type { Outage, Run, Subject } from '../../run/trace';
 import { allDown, lostApplications } from '../failures/outcome';
 import type { FailureSimulator } from '../failures/simulator';
 import { isClusterStop } from '../result/quorum-loss';
-import { lacksDomainAt } from './domain';
 import type { HostUpdate } from './step';
 
 /** Checks whether an outage lasts until the element is back. Equipment serves again before any node has booted. */
@@ -39,6 +40,17 @@ export function applicationsOffDuring(cluster: Cluster, run: Run, step: HostUpda
     (application) =>
       !applicationsOffByDesign(cluster).has(application.name) && isApplicationOff(cluster, run, step, application),
   );
+}
+
+/** Checks whether all domain controllers are off while the element is. */
+export function lacksDomainDuring(cluster: Cluster, run: Run, step: HostUpdate): boolean {
+  const devices = step.measures.equipment.flatMap(({ fault }) => (fault ? failsWith(cluster, fault).devices : []));
+  const isOff = (controller: Server | VirtualMachine): boolean =>
+    controller.kind === 'server'
+      ? devices.includes(controller)
+      : listedOutagesOf(run, controller).some((outage) => lastsForWork(step, outage));
+  const running = domainControllersOf(cluster).filter((controller) => !isOffByDesign(cluster, controller));
+  return running.length > 0 && running.every(isOff);
 }
 
 export interface StepOutcome {
@@ -76,7 +88,7 @@ export function outcomeOfStep(simulator: FailureSimulator, run: Run, step: HostU
     stayingDown: allDown(outcome).length + lostApplications(outcome).length + Number(!outcome.isClusterRunning),
     stopsCluster: step.measures.stopsCluster || ofHosts.some(isClusterStop),
     off: caused.filter(isOff).map(({ subject }) => subject),
-    lacksDomain: lacksDomainAt(ofHosts, step.started_ms - 1),
+    lacksDomain: lacksDomainDuring(cluster, run, step),
     lostNodes: ofHosts.filter(({ code }) => code === 'removed').map(({ subject }) => subject.name),
     interruptions: caused.filter((outage) => !isOff(outage)),
   };

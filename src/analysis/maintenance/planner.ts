@@ -11,12 +11,12 @@ import type { Service } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
 import { leftOpen, untestedAmong } from '../failures/untested';
 import type { Progress, Work } from '../progress';
-import { lacksDomainAt } from './domain';
 import { driveRiskOf } from './drive-failure';
 import type { OutagePeriod } from './interruptions';
 import { missedRtosIn } from './missed-targets';
 import { isGoodPlan } from './obstacles';
 import { compareStarts } from './other-start';
+import { lacksDomainDuring } from './outcome';
 import type { Maintenance, MaintenanceRequest, MaintenanceRun, MaintenanceRuns, MaintenanceStep } from './plan';
 import { countServices, simulateMaintenance } from './plan-runs';
 import { withSecondFailures } from './risks';
@@ -162,7 +162,7 @@ function planOfRun(simulator: FailureSimulator, { run, updates, ...found }: Main
     displaced: displacedIn(cluster, simulator.stateBefore(found), run).filter(
       ({ group }) => !downAtRest.some(({ service }) => service.group?.name === group),
     ),
-    lacksDomain: updates.some(({ started_ms }) => lacksDomainAt(run.events, started_ms - 1)),
+    lacksDomain: updates.some((update) => lacksDomainDuring(cluster, run, update)),
     isBalanced: run.events.some(({ code, time_ms }) => code === 'load_balancing' && time_ms >= found.start_ms),
     isCutOff: run.bounded,
     actions: run.input.actions,

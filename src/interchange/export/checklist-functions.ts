@@ -22,9 +22,10 @@ function Read-Answer([string] $Question, [string[]] $Words, [string[]] $Commands
 }
 
 # Continues when a check finds nothing, or when the administrator accepts what it finds.
-function Confirm-Check([scriptblock] $Check, [string] $Found, [string] $Choice) {
-    do { $names = @(& $Check) }
-    while ($names -and (Read-Answer "$($Found): $($names -join ', '). $Choice" 'check', 'accept') -eq 'check')
+# The check sees the variables of this function, so their names occur in no check.
+function Confirm-Check([scriptblock] $Check, [string] $Heading, [string] $Choice) {
+    do { $findings = @(& $Check) }
+    while ($findings -and (Read-Answer "$($Heading): $($findings -join ', '). $Choice" 'check', 'accept') -eq 'check')
 }
 
 function Get-OperatingSystem([string] $Node) {
@@ -112,8 +113,9 @@ function Request-Failover([string] $Name, [string] $Target) {
     Read-Answer "Run this in SQL Server on $($Target):" 'done' "ALTER AVAILABILITY GROUP [$($Name.Replace(']', ']]'))] FAILOVER;" | Out-Null
 }
 
-function Wait-Failover([string] $Name, [string] $Target) {
-    while (Get-AvailabilityGroup | Where-Object { $_.Name -eq $Name -and "$($_.OwnerNode)" -ne $Target }) { Request-Failover $Name $Target }
+# A primary on another node than $From stays where it is.
+function Wait-Failover([string] $Name, [string[]] $From, [string] $Target) {
+    while (Get-AvailabilityGroup | Where-Object { $_.Name -eq $Name -and $From -contains "$($_.OwnerNode)" }) { Request-Failover $Name $Target }
 }
 
 function Wait-NoPrimary([string[]] $Nodes) {
@@ -124,9 +126,13 @@ function Wait-NoPrimary([string[]] $Nodes) {
     }
 }`;
 
-/** Before 2012, only the cluster knows its virtual machines. */
-function runningMachines({ version }: Cluster): string {
-  const find = hasHyperVCmdlets(version)
+/** Releases before 2012 have no cmdlets for Hyper-V, and servers without virtual machines often lack them. Only the cluster is asked then. */
+export function asksHyperV({ version, virtualMachines }: Cluster): boolean {
+  return hasHyperVCmdlets(version) && virtualMachines.all.length > 0;
+}
+
+function runningMachines(cluster: Cluster): string {
+  const find = asksHyperV(cluster)
     ? `Get-ClusterNode | Where-Object { $Nodes -contains $_.Name -and $_.State -ne 'Down' } | ForEach-Object { Get-VM -ComputerName $_.Name } | Where-Object { 'Off', 'Saved' -notcontains $_.State } | ForEach-Object { $_.Name }`
     : `Get-Resource 'Virtual Machine' | Where-Object { $Nodes -contains "$($_.OwnerNode)" -and $_.State -eq 'Online' } | ForEach-Object { "$($_.OwnerGroup)" }`;
   return `
@@ -144,7 +150,7 @@ function Wait-Elsewhere([string[]] $Names, [string[]] $Nodes) {
         $elsewhere = @(Get-RunningGuest @(Get-ClusterNode | ForEach-Object { $_.Name } | Where-Object { $Nodes -notcontains $_ }))
         $Names | Where-Object { $elsewhere -notcontains $_ }
     }
-    Confirm-Check $find 'Not running on another node' 'Move or start them and check again, or accept that their cluster can stop?'
+    Confirm-Check $find 'Not running where the plan needs them' 'Start them, or take their roles and NLB clients off them and move them. Then check again, or accept that their cluster can stop?'
 }`;
 }
 

@@ -88,12 +88,15 @@ function Wait-Boot([string[]] $Nodes) {
 
 /** The design does not name replication groups, so they are found by their volumes. */
 const storage = String.raw`
+# A pool with a retired drive never becomes healthy, although its volumes are.
 function Wait-Pool {
-    Wait-Check {
+    $find = {
+        Start-Sleep -Seconds 30
         $pools = @(Get-StoragePool | Where-Object { -not $_.IsPrimordial })
-        if (-not $pools) { 'The pool was not found.' }
-        $pools | Where-Object HealthStatus -ne 'Healthy' | ForEach-Object { "The pool $($_.FriendlyName) is not healthy." }
+        if (-not $pools) { 'no pool was found' }
+        $pools | Where-Object HealthStatus -ne 'Healthy' | ForEach-Object { $_.FriendlyName }
     }
+    Confirm-Check $find 'Not healthy yet' 'Check again, or accept that if it was so before the work?'
 }
 
 function Get-SharedVolume([string[]] $Names) {

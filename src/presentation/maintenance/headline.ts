@@ -11,7 +11,7 @@ import { membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import { memberOfSubject } from '../../run/applications';
-import { joinedLengths } from '../../run/joined-outages';
+import { joinedLengths, joinOutages } from '../../run/joined-outages';
 import { distinct, groupBy, present, sumBy } from '../../util/arrays';
 import { capitalised, formatSome, paragraph } from '../../util/text';
 import type { MachineWord } from '../capacity/sentences';
@@ -220,6 +220,13 @@ export function otherObstacles(plan: Maintenance): readonly string[] {
     .map(({ text }) => text);
 }
 
+/** An outage is as long as in the table: with those of other reasons that adjoin it. */
+function withAdjoining({ interrupted }: Maintenance, outage: PlannedOutage): PlannedOutage {
+  const all = interrupted.filter(({ service }) => service === outage.service).flatMap(({ periods }) => periods);
+  const periods = joinOutages(all).filter(({ parts }) => parts.some((part) => outage.periods.includes(part)));
+  return { ...outage, periods };
+}
+
 function impossibleOpening(cluster: Cluster, plan: Maintenance, machine: MachineWord): Opening {
   const { steps, applications, isPatchNight } = plan;
   const [obstacle] = shownObstacles(plan);
@@ -246,7 +253,11 @@ function impossibleOpening(cluster: Cluster, plan: Maintenance, machine: Machine
     ({ staysDown, waitsForHost, why }) => !staysDown && (waitsForHost || why === 'stopped'),
   );
   const offApplications = interruptedApplications(plan).filter(({ name }) => plan.applicationsOff.includes(name));
-  const off = affected(offApplications, waiting, machine);
+  const off = affected(
+    offApplications,
+    waiting.map((outage) => withAdjoining(plan, outage)),
+    machine,
+  );
   if (!off) return { headline: (obstacle ?? obstaclesOf(plan)[0])?.text ?? 'This plan has an outage' };
   const what = `${off.who} ${describeInterrupted(lengthsOf(off), 'off')}`;
   return {

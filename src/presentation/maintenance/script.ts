@@ -1,7 +1,7 @@
 /** The steps of a plan as a PowerShell script, which does what Windows can do and waits for the administrator in between. */
 import type { Maintenance } from '../../analysis/maintenance/plan';
-import { checklistFunctions } from '../../interchange/export/checklist-functions';
-import { firstCommands, hasHyperVCmdlets } from '../../interchange/export/powershell/preamble';
+import { asksHyperV, checklistFunctions } from '../../interchange/export/checklist-functions';
+import { firstCommands } from '../../interchange/export/powershell/preamble';
 import {
   commentLines,
   commentText,
@@ -69,7 +69,7 @@ function workLines(work: WorkSteps, later: readonly WorkSteps[]): readonly strin
   return [
     '',
     `# ${commentText(work.context.step.host)}`,
-    `$answer = Read-Answer ${literal(choice)} 'begin', 'resume', 'skip'`,
+    `$answer = Read-Answer ${literal(choice)} 'begin', 'resume', 'skip' ${wrappedLiterals(work.down.map(({ text }) => text))}`,
     ...block("if ($answer -eq 'begin')", [
       ...(isPatchNight ? [] : [`Confirm-Computer ${wrappedLiterals(off)}`]),
       ...takeDownLines(work),
@@ -93,9 +93,8 @@ function commentedWork(work: WorkSteps): readonly string[] {
 
 /** Looks for the cmdlets that this computer may lack, before anything changes. */
 function moduleLines(cluster: Cluster): readonly string[] {
-  const { version, virtualMachines } = cluster;
   const units = scaleUnitsOf(cluster)?.split(' ')[0];
-  const usesHyperV = virtualMachines.all.length > 0 && hasHyperVCmdlets(version);
+  const usesHyperV = asksHyperV(cluster);
   const oldModule = [
     '# A current computer reaches the Hyper-V of this release only with the older of its two modules.',
     "if (Get-Module -ListAvailable -Name Hyper-V | Where-Object Version -eq '1.1') { Import-Module -Name Hyper-V -RequiredVersion 1.1 -Force }",
@@ -106,7 +105,7 @@ function moduleLines(cluster: Cluster): readonly string[] {
     ...(units === undefined ? [] : [units, 'Enable-StorageMaintenanceMode', 'Disable-StorageMaintenanceMode']),
   ];
   return [
-    ...(usesHyperV && !isAtLeast(version, '2016') ? oldModule : []),
+    ...(usesHyperV && !isAtLeast(cluster.version, '2016') ? oldModule : []),
     ...cmdlets.map((cmdlet) => `Get-Command ${cmdlet} | Out-Null`),
   ];
 }

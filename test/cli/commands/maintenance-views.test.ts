@@ -28,6 +28,9 @@ it.each([
   ['the handover of one array, after the check of its mirror', mirrored, ['array Twin in East'], /both arrays are synchronized[^]*Shut down the array of Twin in East in its management tool\. It then hands over/],
   ['an application that is off with its server', `${pair}\napplication Votes { needs = Box }`, ['server Box'], /^× Without server Box, Votes is off for 20 min/],
   ['that no domain controller runs', pair, ['server AD'], /No domain controller runs during the work[^]*This relies on:[^]*Without AD, no domain controller is left/],
+  ['the other paths before an array', mirrored, ['array Twin in East'], /paths that do not use the array of Twin in East are up/],
+  ['no word about a domain that has a controller left', rooms, ['site East'], /^(?![^]*No domain controller runs)/],
+  ['the virtual machines that a design lacks', 'cluster C { version = "2022" }  node A  node B', ['cluster'], /Check that no virtual machine runs\.\s+Stop the cluster/],
   ['the order in which a site returns', mirrored, ['site East'], /Turn on site East: the array of Twin in East, then Box, then A\./],
   ['a pool before its volumes', racks, ['cluster'], /Wait until the pool is healthy\.\s+Bring all shared volumes online/],
   ['another place for the witness', `${smallDesign(4, ['4@H1']).replaceAll(/node H([12]) \{/g, '$& site = East ').replaceAll(/node H([34]) \{/g, '$& site = West ')}\nsite East  site West  server FS { site = East }`, ['site East'], /To keep its vote, first move it to a share in West/],
@@ -51,7 +54,11 @@ describe('a large plan in a terminal', () => {
 
   it.each([
     ['green', large, '√'],
-    ['amber because of a second failure', large.replace('quorum', 'tolerates = 2  quorum').replaceAll('64GB', '28GB'), '!'],
+    [
+      'amber because of a second failure',
+      large.replace('quorum', 'tolerates = 2  quorum').replaceAll('64GB', '28GB'),
+      '!',
+    ],
   ])('that is %s has its mark only after its steps', async (_, design, mark) => {
     const text = `${design.replace('quorum', 'domain_controllers = [DC]  quorum')}\nserver DC`;
     const { stdout } = await run(['maintenance', '-'], text, { columns: 200, hasColor: false });

@@ -39,7 +39,7 @@ describe('the words of a maintenance checklist', () => {
     ['who is off in the patch night', databases, undefined, /Write-Host ' {2}Orders: \d+:\d\d /],
     ['why a command is run', pair, 'site East', /Write-Host 'Remove the witness\. The remaining nodes would lose quorum/],
     ['nothing about a console while a domain controller runs', rooms, 'cluster', /^(?![^]*at the console)/],
-    ['to resume at a console if all domain controllers stop', rooms.replace('[AD1, AD2]', '[AD2]'), 'cluster', /Read-Answer 'Check that you can sign in at the console of E2 /],
+    ['to resume at a console if all domain controllers stop', rooms.replace('[AD1, AD2]', '[AD2]'), 'cluster', /Read-Answer 'Check that you can sign in at the console of each node [^']* copy it to E2,/],
     ['to shut an array down before its site', `${pair}\nstorage Twin { mirrored = [East, West] }`, 'site East', /Shut down the array of Twin in East[^']*' 'off'[^]*Shut down Box, and turn off site East\.[^']*' 'off'/],
     ['to wait for the arrays at the end', `${pair}\nstorage Twin { mirrored = [East, West] }`, 'site East', /Resume-ClusterNode[^]*of Twin shows both arrays as synchronized\.' 'done'/],
     ['the steps for 2008, which has no cmdlets', pair.replace('2022', '2008'), 'site East', /# Shut down A\.[^]*# Shut down Box, and turn off site East\.[^]*# Turn on site East: Box, then A\./],

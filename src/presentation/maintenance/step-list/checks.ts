@@ -1,13 +1,13 @@
 /** What is checked before a plan, before the work on each element, before its power goes off, and at its end. */
 import type { Maintenance } from '../../../analysis/maintenance/plan';
-import { hasHyperVCmdlets } from '../../../interchange/export/powershell/preamble';
+import { asksHyperV } from '../../../interchange/export/checklist-functions';
 import { literal, literals, wrappedLiterals } from '../../../interchange/export/powershell/text';
 import type { Cluster } from '../../../model/cluster';
 import { domainControllersOf } from '../../../model/needs/needs';
 import { hasPool } from '../../../model/pools';
 import { quorumSetup } from '../../../model/quorum';
 import { availabilityResourcesOf, hasAvailabilityGroup } from '../../../model/replicas';
-import { distinct } from '../../../util/arrays';
+import { distinct, present } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import { formatSeconds } from '../sentences';
 import {
@@ -25,7 +25,7 @@ import { mirrorChecks, mirrorsOff, redundancyWaits } from './equipment-steps';
 import { placementChecks, rejoinWaits } from './guest-steps';
 import { rolesLeftBehind } from './node-steps';
 import { witnessNeeds } from './quorum-steps';
-import { databaseChecks } from './replica-steps';
+import { databaseChecks, replicaCommand } from './replica-steps';
 import { offlineVolumesOf } from './storage-steps';
 import { byHand, byScript, stepOf, type Step, type Task } from './step';
 
@@ -42,8 +42,12 @@ function consoleChecks(cluster: Cluster, plan: Maintenance): readonly Task[] {
   const context = plan.steps.map((step) => ({ cluster, plan, step })).find((own) => controllersOff(own) === 'all');
   if (!context || plan.isPatchNight) return [];
   const [node = 'a node'] = contactsOf(context);
-  const text = `Check that you can sign in at the console of ${node} without a domain controller, and keep a copy of this checklist there`;
-  return [byHand(text)];
+  const text = [
+    'Check that you can sign in at the console of each node without a domain controller',
+    'While none runs, a command can fail to reach another node. Then run it at the console of that node, without -ComputerName',
+    `If you use the script, copy it to ${node}, start it there after the work, and type resume`,
+  ];
+  return [byHand(text.join('. '))];
 }
 
 /** Returns what to check and to have at hand before the first step. */
@@ -80,7 +84,7 @@ function healthOf(cluster: Cluster): { readonly clause: string; readonly command
     {
       applies: cluster.disks.all.some(({ replica }) => replica),
       clause: 'Storage Replica is up to date',
-      command: 'Get-SRGroup',
+      command: replicaCommand,
     },
   ].filter(({ applies }) => applies);
   return {
@@ -113,15 +117,18 @@ function acceptances(context: WorkContext): readonly Task[] {
 
 /** The checks before the first change for an element. The script notes which roles run. */
 export function readinessChecks(context: WorkContext): readonly Task[] {
-  const { cluster, step } = context;
+  const { cluster } = context;
   const { clause, commands } = healthOf(cluster);
   const script = [`Confirm-Begin ${literals(hostsOf(context))}`, '$roles = @(Get-OnlineRole)'];
-  const health = byScript(`Check that ${clause}`, { commands, script });
+  const health = byScript(`Check that ${clause}. Note which roles are online`, {
+    commands: [...commands, 'Get-ClusterGroup'],
+    script,
+  });
   const controllers = namesOf(domainControllersOf(cluster)).filter((name) => !computersOff(context).includes(name));
   const controller = byHand(`Check that the domain controller ${formatList(controllers, 'or')} serves`);
   return [
     health,
-    ...(step.measures.stopsCluster ? [] : mirrorChecks(mirrorsOff(context))),
+    ...mirrorChecks(mirrorsOff(context)),
     ...databaseChecks(cluster),
     ...(controllersOff(context) === 'some' ? [controller] : []),
     ...placementChecks(context),
@@ -132,34 +139,44 @@ export function readinessChecks(context: WorkContext): readonly Task[] {
 /** A virtual machine that the design lacks would be saved or turned off with its node, or lose its disks. */
 function machineChecks(context: WorkContext): readonly Task[] {
   const { cluster, step } = context;
+  const { stopsCluster } = step.measures;
+  const hosts = hostsOf(context);
   const volumes = offlineVolumesOf(context);
-  const isEverywhere = step.measures.stopsCluster || volumes !== undefined;
-  const nodes = isEverywhere ? activeNodes(cluster) : hostsOf(context);
-  if (nodes.length === 0 || cluster.virtualMachines.all.length === 0) return [];
+  const isEverywhere = stopsCluster || volumes !== undefined;
+  if (!isEverywhere && (hosts.length === 0 || cluster.virtualMachines.all.length === 0)) return [];
+  const nodes = isEverywhere ? activeNodes(cluster) : hosts;
   const stopped = new Set(stoppedMachines(context));
-  const expected = isEverywhere
-    ? namesOf(cluster.virtualMachines.all.filter((machine) => !stopped.has(machine)))
-    : step.stuck;
-  const running = step.measures.stopsCluster ? [] : expected;
-  const where = isEverywhere ? '' : ` on ${formatNames(nodes)}`;
-  const text = `Check that no virtual machine runs${where}${running.length > 0 ? `, except ${formatNames(running)}` : ''}`;
-  const list = hasHyperVCmdlets(cluster.version)
-    ? `Get-VM -ComputerName ${nameList(nodes)} | Where-Object State -ne 'Off'`
-    : '# Look in Hyper-V Manager.';
+  const running = cluster.virtualMachines.all.filter((machine) =>
+    isEverywhere ? !stopsCluster && !stopped.has(machine) : step.stuck.includes(machine.name),
+  );
+  const places = [
+    ...(hosts.length > 0 ? [`on ${formatNames(hosts)}`] : []),
+    ...present(volumes).map(({ text }) => `from ${text}`),
+  ];
+  const except = step.stuck.length > 0 ? `, except ${formatNames(step.stuck)}` : '';
+  const text = `Check that no virtual machine runs${stopsCluster ? '' : ` ${places.join(' or ')}${except}`}`;
+  const list = asksHyperV(cluster)
+    ? `Get-VM -ComputerName ${nameList(nodes)} | Where-Object State -ne 'Off'${volumes && !stopsCluster ? ' | Format-Table Name, ComputerName, Path' : ''}`
+    : "Get-ClusterResource | Where-Object { $_.ResourceType.Name -eq 'Virtual Machine' }";
+  const expected = running.map(({ name, group }) =>
+    asksHyperV(cluster) ? name : (cluster.groups.get(group)?.name ?? name),
+  );
   return [
-    byScript(text, { commands: [list], script: [`Wait-Stopped ${literals(nodes)} ${wrappedLiterals(running)}`] }),
+    byScript(text, { commands: [list], script: [`Wait-Stopped ${literals(nodes)} ${wrappedLiterals(expected)}`] }),
   ];
 }
 
 /** The checks before the first volume, node or equipment goes off. */
 export function powerOffChecks(context: WorkContext): readonly Task[] {
-  const { step } = context;
+  const { cluster, plan, step } = context;
   const hosts = hostsOf(context);
   if (step.measures.stopsCluster) return machineChecks(context);
+  // The script can run on this node, whose cluster service is stopped by now.
+  if (plan.isPatchNight && !cluster.profile.drains) return [];
   const stopped = step.measures.stops.map(({ target }) => target.name);
   const left = rolesLeftBehind(context);
-  const drained = `no role is left on ${formatNames(hosts)}${left.length > 0 ? ` but ${formatNames(left)}` : ''}`;
-  const online = `${stopped.length + left.length > 0 ? 'the other' : 'all'} roles are still online`;
+  const drained = `no role runs on ${formatNames(hosts)}${left.length > 0 ? ` but ${formatNames(left)}` : ''}`;
+  const online = `the ${stopped.length > 0 ? 'other ' : ''}roles that you have noted are still online`;
   const roles = byScript(`Check that ${hosts.length > 0 ? `${drained}, and that ` : ''}${online}`, {
     commands: ['Get-ClusterGroup'],
     script: [
@@ -176,7 +193,10 @@ export function closingStep(context: WorkContext): Step {
   const staying = stayingOf(context);
   const { clause, commands } = healthOf(cluster);
   const checks = [
-    byScript('Check that all roles are online again', { commands: ['Get-ClusterGroup'], script: ['Wait-Role $roles'] }),
+    byScript('Check that the roles that you have noted are online again', {
+      commands: ['Get-ClusterGroup'],
+      script: ['Wait-Role $roles'],
+    }),
     ...(staying.length > 0
       ? [byHand(`Check that ${formatNames(staying)} ${staying.length === 1 ? 'runs' : 'run'} again`)]
       : []),

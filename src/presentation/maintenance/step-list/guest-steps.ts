@@ -1,13 +1,14 @@
 /** The steps for guest clusters and NLB clusters. The account of a host may have no rights in a guest, so the administrator does them. */
 import { guestsOf, interruptsMachine } from '../../../analysis/maintenance/guest-steps';
 import type { ClusterOfGuests, GuestStep } from '../../../analysis/maintenance/member-relief';
-import { hasHyperVCmdlets } from '../../../interchange/export/powershell/preamble';
+import { asksHyperV } from '../../../interchange/export/checklist-functions';
 import { literal, literals } from '../../../interchange/export/powershell/text';
 import type { Cluster } from '../../../model/cluster';
 import type { VirtualMachine } from '../../../model/elements';
 import { findGroup, guestModel, guestOf, membersOf } from '../../../model/guest-clusters';
 import { providersOfWitness } from '../../../model/needs/storage';
 import { availabilityResourcesOf } from '../../../model/replicas';
+import { isOffByDesign } from '../../../run/applications';
 import { nameInSlot } from '../../../run/input';
 import { distinct } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
@@ -29,7 +30,7 @@ export function guestMoveSteps({ cluster, actions }: Part): readonly Step[] {
     const databases = namesOf(availabilityResourcesOf(role));
     if (databases.length > 0) {
       const failover = byHand(`Fail ${role.name} over to ${to} in SQL Server`, failoverStatements(databases, to));
-      return stepOf(failover, { checks: databaseChecks(cluster) });
+      return stepOf(failover, { checks: databaseChecks(cluster, [role]) });
     }
     const move =
       guestModel(cluster, guest, () => true).version === '2008'
@@ -80,28 +81,33 @@ function machinesNeededBy(cluster: Cluster, guest: ClusterOfGuests): readonly Vi
   ]);
 }
 
-/** Members may have moved since the design was written. One that cannot move live must not be on the nodes against the plan. */
+/** Returns the check that some virtual machines run, but not on certain nodes. */
+function runningCheck(cluster: Cluster, text: string, names: readonly string[], notOn: readonly string[]): Task {
+  if (!asksHyperV(cluster)) return byHand(text);
+  const all = "Get-VM -ComputerName (Get-ClusterNode | Where-Object State -ne 'Down').Name";
+  return byScript(text, {
+    commands: [`${all} | Where-Object Name -in ${nameList(names)} | Format-Table Name, State, ComputerName`],
+    script: [`Wait-Elsewhere ${literals(names)} ${literals(notOn)}`],
+  });
+}
+
+/** Members may have stopped or moved since the design was written. Their node only matters if some cannot move live. */
 export function placementChecks(context: WorkContext): readonly Task[] {
   const { cluster, plan, step } = context;
   const hosts = hostsOf(context);
   if (hosts.length === 0 || step.measures.stopsCluster) return [];
   const moved = step.moves.map(({ machine }) => machine);
   return guestsOf(cluster).flatMap((guest) => {
-    const machines = machinesNeededBy(cluster, guest);
+    const machines = machinesNeededBy(cluster, guest).filter((machine) => !isOffByDesign(cluster, machine));
     const isExposed = machines.some((machine) => plan.steps.some((any) => interruptsMachine(any, machine)));
-    const staying = namesOf(
-      machines.filter((machine) => !interruptsMachine(step, machine) && !moved.includes(machine.name)),
+    const needed = machines.filter(
+      (machine) => !interruptsMachine(step, machine) && !(isExposed && moved.includes(machine.name)),
     );
-    if (!isExposed || staying.length === 0) return [];
-    const verb = staying.length === 1 ? 'does' : 'do';
-    const text = `Check that ${formatNames(staying)} ${verb} not run on ${formatList(hosts, 'or')}, and ${staying.length === 1 ? 'is' : 'are'} up. ${guest.name} needs that meanwhile`;
-    if (!hasHyperVCmdlets(cluster.version)) return byHand(text);
-    return byScript(text, {
-      commands: [
-        `Get-VM -ComputerName (Get-ClusterNode | Where-Object State -ne 'Down').Name | Where-Object Name -in ${nameList(staying)} | Format-Table Name, State, ComputerName`,
-      ],
-      script: [`Wait-Elsewhere ${literals(staying)} ${literals(hosts)}`],
-    });
+    if (needed.length === 0) return [];
+    const names = namesOf(needed);
+    const where = isExposed ? `, but not on ${formatList(hosts, 'or')}` : '';
+    const text = `For ${guest.name}, check that ${formatNames(names)} ${names.length === 1 ? 'runs' : 'run'}${where}`;
+    return runningCheck(cluster, text, names, isExposed ? hosts : []);
   });
 }
 

@@ -1,17 +1,17 @@
 /** The steps of a plan. The terminal, the page, the printed checklist and the script are four views of this list. */
 import type { Maintenance } from '../../../analysis/maintenance/plan';
 import type { Cluster } from '../../../model/cluster';
-import { availabilityResourcesOf } from '../../../model/replicas';
+import { providersOfWitness } from '../../../model/needs/storage';
 import { describeWorkElement } from '../reasons';
 import { closingStep, powerOffChecks, preparationsOf, readinessChecks } from './checks';
-import { namesOf, subjectOf, type Part, type WorkContext } from './context';
+import { stoppedMachines, subjectOf, type Part, type WorkContext } from './context';
 import { equipmentChecks, equipmentSteps, forcedArraySteps, handOverSteps } from './equipment-steps';
 import { drainNlbSteps, guestMoveSteps, guestRoleChecks, startNlbSteps, witnessWaits } from './guest-steps';
 import {
   coreMoveSteps,
   disableServiceSteps,
   drainSteps,
-  enableServiceSteps,
+  bootSteps,
   joinSteps,
   pauseSteps,
   resumeSteps,
@@ -58,9 +58,7 @@ function failOverSteps(part: Part): readonly Step[] {
   return part.actions.flatMap((action) => {
     const role = part.cluster.groups.get(subjectOf(action).toLowerCase());
     const to = nodeOfMove(part, action);
-    if (to === '') return [];
-    const text = `Fail ${subjectOf(action)} over to ${to} in SQL Server`;
-    return failoverStep(part.cluster, text, role ? namesOf(availabilityResourcesOf(role)) : [], to);
+    return role && to !== '' ? failoverStep(part, `Fail ${role.name} over to ${to} in SQL Server`, role, to) : [];
   });
 }
 
@@ -143,6 +141,12 @@ function firstOfGuests({ step }: WorkContext, parts: readonly TimedPart[]): numb
   return index < 0 ? parts.length : index;
 }
 
+/** Checks whether the plan stops the virtual machine that serves the witness. */
+function isWitnessStopped(context: WorkContext): boolean {
+  const providers = providersOfWitness(context.cluster, context.cluster.quorum);
+  return stoppedMachines(context).some((machine) => providers.includes(machine));
+}
+
 function bringBackSteps(context: WorkContext, parts: readonly TimedPart[]): readonly TimedStep[] {
   const { measures, booted_ms, returned_ms, guestSteps } = context.step;
   const poweredOn = lastOf(parts, 'equipment', 'startNodes') + 1;
@@ -151,24 +155,25 @@ function bringBackSteps(context: WorkContext, parts: readonly TimedPart[]): read
     measures.nodes.length > 0 && !measures.stopsCluster ? parts.findIndex(({ kind }) => kind === 'resume') : -1;
   const joined = Math.max(resume, poweredOn, lastOf(parts, 'startCluster', 'forceArray') + 1);
   const resumed = Math.max(joined, resume + 1);
+  const withWitness = isWitnessStopped(context) ? parts.length : resumed;
   const stepsBefore = (index: number): readonly Step[] => [
-    ...(index === poweredOn ? enableServiceSteps(context) : []),
+    ...(index === poweredOn && joined > poweredOn ? bootSteps(context) : []),
     ...(index === joined ? [...joinSteps(context), ...storageModeSteps(context, 'Disable')] : []),
     ...(index === resumed ? [...onlineVolumeSteps(context), ...failedRoleSteps(context)] : []),
+    ...(index === withWitness ? restartWitnessSteps(context) : []),
     ...(index === firstOfGuests(context, parts) ? witnessWaits(guestSteps.after).map((wait) => stepOf(wait)) : []),
   ];
   const timeBefore = (index: number): number => {
     const earliest_ms = Math.max(booted_ms, parts[index - 1]?.at_ms ?? 0);
     return Math.min(earliest_ms, parts[index]?.at_ms ?? Infinity);
   };
-  const closing = [...restartWitnessSteps(context), closingStep(context)];
   return [
     ...parts.flatMap((part, index) => [
       ...timed(timeBefore(index), stepsBefore(index)),
       ...timed(part.at_ms, stepsOfKind[part.kind](part, parts)),
     ]),
     ...timed(timeBefore(parts.length), stepsBefore(parts.length)),
-    ...timed(Math.max(returned_ms, timeBefore(parts.length)), closing),
+    ...timed(Math.max(returned_ms, timeBefore(parts.length)), [closingStep(context)]),
   ];
 }
 

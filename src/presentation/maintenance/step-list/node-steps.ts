@@ -63,8 +63,13 @@ export function drainSteps(part: Part, paused: readonly string[]): readonly Step
   const isLast = step.actions.findLast(({ phrase }) => phrase.form === 'drain node') === part.actions.at(-1);
   const commands = joined(nodes.map((node) => drainCommands(part, node, isPaused(node))));
   const moved = isLast ? describeDeparture(cluster, part.plan, step) : '';
-  const reason =
-    moved && nodes.length < hostsOf(part).length ? `In all, from ${formatNames(hostsOf(part))}: ${moved}` : moved;
+  const drained = step.actions.filter(({ phrase }) => phrase.form === 'drain node').map(subjectOf);
+  const left = rolesLeftBehind(part);
+  const reason = paragraph(
+    left.length > 0 &&
+      `It ends with an error, because it cannot move ${formatNames(left)}. Go on if the node is paused.`,
+    moved && nodes.length < drained.length ? `The drains of ${formatNames(drained)} move ${moved}` : moved,
+  );
   return [stepOf(byScript(`Drain ${formatInOrder(nodes)}`, commands), { reason, role: 'routine' })];
 }
 
@@ -126,16 +131,20 @@ export function disableServiceSteps({ cluster, step }: WorkContext): readonly St
   return [stepOf(disable, { reason: 'The pool must not start before all its nodes are there.' })];
 }
 
-/** While the service is stopped, not even a virtual machine outside the cluster starts (Windows Server 2016 from KB4457127). */
-export function enableServiceSteps({ cluster, step }: WorkContext): readonly Step[] {
-  if (!step.measures.stopsCluster) return [];
-  const nodes = activeNodes(cluster);
-  const booted = byScript('Wait until Windows has started on all nodes', {
-    commands: [],
-    script: [`Wait-Boot ${literals(nodes)}`],
-  });
-  if (!hasPool(cluster)) return [stepOf(booted)];
-  const enable = byScript('Enable and start the cluster service on all nodes', startupCommands(nodes, 'Automatic'));
+/**
+ * The steps before something starts on nodes that have not joined yet. While their cluster service is disabled, not even a
+ * virtual machine outside the cluster starts (Windows Server 2016 from KB4457127).
+ */
+export function bootSteps(context: WorkContext): readonly Step[] {
+  const { cluster, step } = context;
+  const nodes = hostsOf(context);
+  const wait = { commands: [], script: [`Wait-Boot ${literals(nodes)}`] };
+  const booted = byScript(`Wait until Windows has started on ${formatNames(nodes)}`, wait);
+  if (!step.measures.stopsCluster || !hasPool(cluster)) return nodes.length > 0 ? [stepOf(booted)] : [];
+  const enable = byScript(
+    'Enable and start the cluster service on all nodes',
+    startupCommands(activeNodes(cluster), 'Automatic'),
+  );
   return [stepOf(enable, { checks: [booted] })];
 }
 

@@ -1,7 +1,9 @@
 /** Divides the actions for one element into parts, each of which becomes one or more steps. */
 import { restartedRoles } from '../../../analysis/maintenance/role-moves';
 import type { ActionId } from '../../../language/schema/actions';
-import { findGroup } from '../../../model/guest-clusters';
+import type { Cluster } from '../../../model/cluster';
+import type { GuestCluster } from '../../../model/elements';
+import { findGroup, guestOf, guestOfResource } from '../../../model/guest-clusters';
 import { hasAvailabilityGroup } from '../../../model/replicas';
 import type { TimedAction } from '../../../run/input';
 import { subjectOf, targetOf, type Part, type WorkContext } from './context';
@@ -56,10 +58,17 @@ function kindOf({ cluster }: WorkContext, restarted: ReadonlySet<string>, action
   return moved && hasAvailabilityGroup(moved) ? 'failOver' : kind;
 }
 
+/** Returns the guest cluster of the role or resource that an action is about. */
+export function guestOfAction(cluster: Cluster, action: TimedAction): GuestCluster | undefined {
+  const key = subjectOf(action).toLowerCase();
+  if (action.phrase.form === 'online resource') return guestOfResource(cluster, key);
+  return action.phrase.form.endsWith(' group') ? guestOf(cluster, findGroup(cluster, key)) : undefined;
+}
+
 /** What starts later waits for what has started before it, and each restart for the one before. */
 function continues(part: TimedPart, action: TimedAction): boolean {
   const [first] = part.actions;
-  if (!first) return false;
+  if (!first || guestOfAction(part.cluster, first) !== guestOfAction(part.cluster, action)) return false;
   if (part.kind === 'restart') return targetOf(part.cluster, first) === targetOf(part.cluster, action);
   if (part.kind === 'resume') return first.phrase.options.join() === action.phrase.options.join();
   return part.kind === 'start' ? first.time_ms === action.time_ms : part.kind !== 'moveInGuest';

@@ -2,7 +2,7 @@
 import type { Switchover } from '../../../analysis/maintenance/measures';
 import { literal, literals } from '../../../interchange/export/powershell/text';
 import type { Cluster } from '../../../model/cluster';
-import type { Disk } from '../../../model/elements';
+import type { Disk, Group } from '../../../model/elements';
 import { allGroups } from '../../../model/guest-clusters';
 import { groupOfDisk, reaches } from '../../../model/owners';
 import { availabilityGroupOf, availabilityResourcesOf, hasAvailabilityGroup } from '../../../model/replicas';
@@ -12,17 +12,19 @@ import { describeWorkElement } from '../reasons';
 import { formatNames, hostsOf, namesOf, type Part, type WorkContext } from './context';
 import { byHand, byScript, onlyIf, stepOf, type Commands, type Step, type Task } from './step';
 
+export const replicaCommand = 'Get-SRGroup  # each ReplicationStatus begins with ContinuouslyReplicating';
+
 export function replicaChecks({ disks }: Cluster): readonly Task[] {
   const wait = byScript('Wait until Storage Replica is up to date', {
-    commands: ['Get-SRGroup'],
+    commands: [replicaCommand],
     script: ['Wait-Check { Get-ReplicaProblem } -Seconds 60'],
   });
   return disks.all.some(({ replica }) => replica) ? [wait] : [];
 }
 
 /** The cluster does not know the state of the replicas, so the administrator looks it up (Microsoft, Upgrade availability group replicas). */
-export function databaseChecks(cluster: Cluster): readonly Task[] {
-  const names = namesOf(allGroups(cluster).flatMap(availabilityResourcesOf));
+export function databaseChecks(cluster: Cluster, roles: readonly Group[] = allGroups(cluster)): readonly Task[] {
+  const names = namesOf(roles.flatMap(availabilityResourcesOf));
   if (names.length === 0) return [];
   const query = [
     '-- In SQL Server, on the primary:',
@@ -42,11 +44,13 @@ export function failoverStatements(names: readonly string[], to: string): readon
 }
 
 /** Only SQL Server may move an availability group. The script sees whether it has. */
-export function failoverStep(cluster: Cluster, text: string, names: readonly string[], to: string): Step {
-  const script = names.map((name) => `Wait-Failover ${literal(name)} ${literal(to)}`);
-  return stepOf(byScript(text, { commands: failoverStatements(names, to), script }), {
-    checks: databaseChecks(cluster),
-  });
+export function failoverStep(part: Part, text: string, role: Group, to: string): Step {
+  const { cluster, isAfterWork } = part;
+  const names = namesOf(availabilityResourcesOf(role));
+  const from = isAfterWork ? namesOf(cluster.nodes.all).filter((node) => node !== to) : hostsOf(part);
+  const script = names.map((name) => `Wait-Failover ${literal(name)} ${literals(from)} ${literal(to)}`);
+  const checks = databaseChecks(cluster, [role]);
+  return stepOf(byScript(text, { commands: failoverStatements(names, to), script }), { checks });
 }
 
 /** A drain must not move a primary. One can be on a node against the plan. */
@@ -63,7 +67,7 @@ export function primaryChecks(context: WorkContext): readonly Task[] {
       ? `No synchronous replica can take over ${formatNames(stuck)}, so first make one synchronous, and fail over to it`
       : 'If one is, fail it over in SQL Server';
   return [
-    byScript(`Check that no primary of an availability group is on ${formatNames(hosts)}. ${advice}`, {
+    byScript(`Check that no primary of an availability group runs on ${formatNames(hosts)}. ${advice}`, {
       commands: ['Get-ClusterGroup'],
       script: [`Wait-NoPrimary ${literals(hosts)}`],
     }),
@@ -86,10 +90,12 @@ function databaseModeSteps({ groups }: Cluster, { name, from, to }: Switchover, 
     );
 }
 
-function databaseSteps(cluster: Cluster, text: string, reason: string, switchover: Switchover): readonly Step[] {
+function databaseSteps(part: Part, text: string, reason: string, switchover: Switchover): readonly Step[] {
+  const { cluster } = part;
+  const roles = cluster.groups.all.filter((group) => availabilityGroupOf(group)?.name === switchover.name);
   return [
     ...databaseModeSteps(cluster, switchover, 'synchronous'),
-    { ...failoverStep(cluster, text, [switchover.name], switchover.to), reason },
+    ...roles.map((role) => ({ ...failoverStep(part, text, role, switchover.to), reason })),
     ...databaseModeSteps(cluster, switchover, 'asynchronous'),
   ];
 }
@@ -127,7 +133,7 @@ function diskSwitch(cluster: Cluster, text: string, disk: Disk, { from, to }: Sw
   return byScript(text, onlyIf(`${literals(nodes)} -notcontains (${owner})`, commands));
 }
 
-function diskSteps(cluster: Cluster, text: string, reason: string, switchover: Switchover): readonly Step[] {
+function diskSteps({ cluster }: Part, text: string, reason: string, switchover: Switchover): readonly Step[] {
   const disk = cluster.disks.get(switchover.name.toLowerCase());
   if (!disk) return [];
   const modeSteps = (mode: 'Synchronous' | 'Asynchronous'): readonly Step[] =>
@@ -142,7 +148,8 @@ function diskSteps(cluster: Cluster, text: string, reason: string, switchover: S
   ];
 }
 
-export function switchoverSteps({ cluster, step, actions, isAfterWork }: Part): readonly Step[] {
+export function switchoverSteps(part: Part): readonly Step[] {
+  const { cluster, step, actions, isAfterWork } = part;
   const { switchovers, element } = step.measures;
   const names = actions.map(({ phrase }) => nameInSlot(phrase, 'NAME'));
   return switchovers
@@ -152,6 +159,6 @@ export function switchoverSteps({ cluster, step, actions, isAfterWork }: Part): 
       const text = `Switch ${planned.name} ${isAfterWork ? 'back' : 'over'} to ${switchover.to}`;
       const isObvious = isAfterWork || planned.from === element.name;
       const reason = isObvious ? '' : `${planned.from} cannot serve without ${describeWorkElement(cluster, element)}.`;
-      return (planned.of === 'disk' ? diskSteps : databaseSteps)(cluster, text, reason, switchover);
+      return (planned.of === 'disk' ? diskSteps : databaseSteps)(part, text, reason, switchover);
     });
 }

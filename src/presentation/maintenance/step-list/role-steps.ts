@@ -4,7 +4,7 @@ import { hasHyperVCmdlets } from '../../../interchange/export/powershell/preambl
 import { indented, literal } from '../../../interchange/export/powershell/text';
 import type { Cluster } from '../../../model/cluster';
 import { isConfiguration, isVirtualMachine } from '../../../model/elements';
-import { findGroup, guestOf, guestOfResource } from '../../../model/guest-clusters';
+import { findGroup } from '../../../model/guest-clusters';
 import { machinesOf } from '../../../model/owners';
 import { nameInSlot, type TimedAction } from '../../../run/input';
 import { distinct, groupBy } from '../../../util/arrays';
@@ -22,13 +22,8 @@ import {
   type WorkContext,
 } from './context';
 import { inGuest } from './guest-steps';
-import { rolesThatMayFail } from './parts';
+import { guestOfAction, rolesThatMayFail } from './parts';
 import { byHand, byScript, command, joined, onlyIf, stepOf, type Commands, type Step, type Task } from './step';
-
-/** For commands that the script cannot run. It shows them, and waits. */
-function asked(question: string, commands: readonly string[]): Commands {
-  return { commands, script: [`Read-Answer ${literal(question)} 'done' ${nameList(commands)} | Out-Null`] };
-}
 
 /** A clustered guest is looked for on the owner of its role. */
 function guestPower(cluster: Cluster, verb: 'Stop' | 'Start', names: readonly string[]): Commands {
@@ -58,17 +53,10 @@ function guestPower(cluster: Cluster, verb: 'Stop' | 'Start', names: readonly st
   };
 }
 
-function groupPower(cluster: Cluster, verb: 'Stop' | 'Start', names: readonly string[]): Commands {
+function groupPower(verb: 'Stop' | 'Start', names: readonly string[]): Commands {
   const cmdlet = `${verb}-ClusterGroup -Name`;
-  const byCluster = groupBy(names, (name) => guestOf(cluster, findGroup(cluster, name.toLowerCase())));
-  return joined(
-    Array.from(byCluster, ([guest, own]) => {
-      const calls = own.map((name) => `${cmdlet} ${literal(name)}`);
-      if (guest) return asked(`Do this in ${guest.name}:`, inGuest(`a member of ${guest.name}`, calls));
-      const { commands, script } = joined(calls.map(command));
-      return { script, commands: own.length > 2 ? [`${nameList(own)} | ForEach-Object { ${cmdlet} $_ }`] : commands };
-    }),
-  );
+  const { commands, script } = joined(names.map((name) => command(`${cmdlet} ${literal(name)}`)));
+  return { script, commands: names.length > 2 ? [`${nameList(names)} | ForEach-Object { ${cmdlet} $_ }`] : commands };
 }
 
 export function startResource(name: string): Commands {
@@ -80,9 +68,7 @@ function onlineResource(cluster: Cluster, name: string): Commands {
   const resource = cluster.resources.get(name.toLowerCase());
   if (resource && isConfiguration(resource)) return joined([]);
   if (resource && isVirtualMachine(resource)) return guestPower(cluster, 'Start', [name]);
-  const guest = guestOfResource(cluster, name.toLowerCase());
-  const start = startResource(name);
-  return guest ? asked(`Do this in ${guest.name}:`, inGuest(`a member of ${guest.name}`, start.commands)) : start;
+  return startResource(name);
 }
 
 function isElsewhere(group: string, node: string): string {
@@ -127,8 +113,8 @@ function batchCommands(part: Part, actions: readonly TimedAction[]): Commands {
   const form = actions[0]?.phrase.form;
   if (form === 'stop virtual_machine') return guestPower(cluster, 'Stop', names);
   if (form === 'start virtual_machine') return guestPower(cluster, 'Start', names);
-  if (form === 'offline group') return groupPower(cluster, 'Stop', names);
-  if (form === 'online group') return groupPower(cluster, 'Start', names);
+  if (form === 'offline group') return groupPower('Stop', names);
+  if (form === 'online group') return groupPower('Start', names);
   if (form === 'online resource') return joined(names.map((name) => onlineResource(cluster, name)));
   return joined(actions.map((action) => moveCommands(part, action)));
 }
@@ -145,12 +131,20 @@ function formatTargets({ cluster, actions }: Part): string {
   return Array.from(together.values(), (targets) => formatNames(targets.map(([name]) => name))).join(', then ');
 }
 
+/** The roles of a guest cluster are stopped and started in that cluster. */
+function powerTask(part: Part, verb: string): Task {
+  const text = `${verb} ${formatTargets(part)}`;
+  const guest = part.actions[0] && guestOfAction(part.cluster, part.actions[0]);
+  const commands = commandsOf(part);
+  return guest
+    ? byHand(`${text} in ${guest.name}`, inGuest(`a member of ${guest.name}`, commands.commands))
+    : byScript(text, commands);
+}
+
 export function stopSteps(part: Part): readonly Step[] {
   const names = new Set(part.actions.map((action) => targetOf(part.cluster, action)));
   const stops = part.step.measures.stops.filter(({ target }) => names.has(target.name));
-  return [
-    stepOf(byScript(`Shut down ${formatTargets(part)}`, commandsOf(part)), { reason: describeStopReasons(stops) }),
-  ];
+  return [stepOf(powerTask(part, 'Shut down'), { reason: describeStopReasons(stops) })];
 }
 
 /** The hosts do not see when a guest serves. */
@@ -164,7 +158,7 @@ function servingWaits({ cluster, actions }: Part): readonly Task[] {
 }
 
 export function startSteps(part: Part): readonly Step[] {
-  return [stepOf(byScript(`Start ${formatTargets(part)}`, commandsOf(part)), { waits: servingWaits(part) })];
+  return [stepOf(powerTask(part, 'Start'), { waits: servingWaits(part) })];
 }
 
 /** Returns `A and B to H1, then C to H2`. The order can matter for the memory. Of a long list, only the names are given. */
@@ -225,7 +219,7 @@ export function restartSteps(part: Part): readonly Step[] {
 export function failedRoleSteps(context: WorkContext): readonly Step[] {
   const { cluster } = context;
   return rolesThatMayFail(context).map(({ group, to }) => {
-    const commands = joined([unlessOnline(group, moveTo(cluster, group, to)), groupPower(cluster, 'Start', [group])]);
+    const commands = joined([unlessOnline(group, moveTo(cluster, group, to)), groupPower('Start', [group])]);
     return stepOf(byScript(`If ${group} has failed on another node, move it to ${to} and start it`, commands));
   });
 }

@@ -5,7 +5,7 @@ import type { Cluster } from '../../../model/cluster';
 import { hasPool } from '../../../model/pools';
 import { storagesOf } from '../../../model/replicas';
 import { formatNames, hostsOf, nameList, namesOf, offWithEquipment, stateOf, type WorkContext } from './context';
-import { byScript, onlyIf, stepOf, type Commands, type Step } from './step';
+import { byHand, byScript, onlyIf, stepOf, type Commands, type Step } from './step';
 
 /**
  * The cmdlet that returns the drives of hosts in the releases that need storage maintenance mode. Later ones set it in the drain (Microsoft,
@@ -92,6 +92,7 @@ export function onlineVolumeSteps(context: WorkContext): readonly Step[] {
     commands: ['Get-StoragePool -IsPrimordial $false'],
     script: ['Wait-Pool'],
   });
-  const checks = hasPool(context.cluster) ? [healthy] : [];
+  const paths = byHand('Wait until each node has its paths to the storage again', ['mpclaim -s -d']);
+  const checks = [hasPool(context.cluster) ? healthy : paths];
   return [stepOf(byScript(`Bring ${volumes.text} online`, volumeCommands(volumes, 'Start')), { checks })];
 }
