@@ -59,7 +59,7 @@ function failedOver(to: string): string {
 }
 
 function switchedOver(to: string): string {
-  return `move Data to ${to}, Old synchronous, up to date, move Old to ${to}, Old asynchronous`;
+  return `move Data to ${to}, 'done', Old synchronous, up to date, move Old to ${to}, 'done', Old asynchronous`;
 }
 
 // prettier-ignore
@@ -96,7 +96,7 @@ const cases: readonly (readonly [name: string, design: string, of: string, lab: 
   ['starts volumes before the roles of a paused node', pair.replace('node A {', '$& state = paused'), 'storage SAN', { states: { A: 'Paused' } }, "'accept', 'begin', guest Shop off, offline Shop, offline Data, 'off', 'on', 'done', online Data, resume A NoFailback, online Shop, 'up', pause A"],
   ['does not restart a virtual machine that is back already', otherProcessors, 'node A', { answers: ['resume', 'on', 'up'] }, "'resume', 'on', online Shop, 'up'"],
   ['restarts a virtual machine to move it to other processors', otherProcessors, 'node A', {}, `'begin', pause A, ${restarted('B')}, ${drainedFromPause('A')}, shut down A, 'on', resume A Immediate, ${restarted('A')}`],
-  ['moves the role of a guest cluster off a member that it stops', guests, 'node A', { guests: { roles: [{ name: 'Print', owner: 'G1' }] } }, "'accept', 'begin', 'done', Print to G2, 'done', guest G1 off, offline G1, drain A, shut down A, 'on', resume A Immediate, online G1, 'up', 'up'"],
+  ['moves the role of a guest cluster off a member that it stops', guests, 'node A', { guests: { roles: [{ name: 'Print', owner: 'G1' }] } }, "'accept', 'begin', 'up', 'done', Print to G2, 'done', guest G1 off, offline G1, drain A, shut down A, 'on', resume A Immediate, online G1, 'up', 'up'"],
   ['does what 2008 R2 can', pair.replace('2022', '2008R2'), 'site East', {}, `'begin', vote of A 0, no witness, pause A, move Shop to B, stop A, shut down A, 'off', 'off', 'on', resume A, move Shop to A, ${witness}, vote of A 1`],
   ['keeps names as text', pair.replaceAll(/(?<!\\)\b(A(?= \{ site| {2}priority)|East|Shop)\b/g, `"$1${odd}"`), 'cluster', {}, `'accept', 'begin', guest Shop${odd} off, offline Shop${odd}, stop cluster, shut down A${odd}, shut down B, 'off', 'off', 'on', 'on', online Shop${odd}, 'up'`],
   ['keeps the name of an element as text', pair.replaceAll('East', `"${odd}"`), `site ${odd}`, {}, `'begin', ${siteOff}, ${witness}`],

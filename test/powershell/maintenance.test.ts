@@ -49,7 +49,7 @@ function updated(node: string, before = '', failback = 'Immediate'): string {
 }
 
 function drainedNlb(node: string, member: string): string {
-  return `${updated(node, `'done', 'done', NLB off in ${member}, `)}, 'done', NLB on in ${member}, 'up'`;
+  return `${updated(node, `'up', 'done', NLB off in ${member}, `)}, 'done', NLB on in ${member}, 'up'`;
 }
 
 const synchronized = "'synchronized', ";
@@ -96,12 +96,12 @@ const cases: readonly (readonly [name: string, design: string, lab: Lab, log: st
   ['stops if an imported one is missing', `${plain}group G { resource AG { type = "${availabilityGroupType}" } }`, { groups: [] }, '', 'no availability group AG.'],
   ['does not believe in a failover', databases, { forgetsFailover: true, answers: ['skip', 'begin', 'synchronized', 'done', 'done', 'stop'] }, "'skip', 'begin', 'synchronized', 'done', 'done', 'stop'", notTold],
   ['waits for an availability group in guests', guests('medium', guestDatabases), {}, `${updated('A', synchronized)}, ${updated('B', synchronized)}, 'synchronized'`],
-  ['waits for interrupted guests to join first', guests('low', guestDatabases), { guests: {} }, `${updated('A', `${failedOver}'done', `)}, 'up', ${updated('B', `${failedOver}'done', `)}, 'up', 'synchronized'`],
+  ['waits for interrupted guests to join first', guests('low', guestDatabases), { guests: {} }, `${updated('A', `${synchronized}'up', 'done', 'done', `)}, 'up', ${updated('B', `${synchronized}'up', 'done', 'done', `)}, 'up', 'synchronized'`],
   ['keeps names as text', databases.replaceAll('Sales', `"${odd}"`).replaceAll(/\bA\b/g, `"A${odd}"`), {}, `${updated('B', synchronized)}, ${updated(`A${odd}`, failedOver)}, 'synchronized'`],
 
-  ['moves a role off the member that a drain saves', guests('low', guestService), { answers: ['begin', 'done', 'done', 'updated', 'up', 'skip'], guests: { roles: [{ name: 'R', owner: 'S1' }] } }, `${updated('A', "'done', R to S2, 'done', ")}, 'up', 'skip'`],
+  ['moves a role off the member that a drain saves', guests('low', guestService), { answers: ['begin', 'up', 'done', 'done', 'updated', 'up', 'skip'], guests: { roles: [{ name: 'R', owner: 'S1' }] } }, `${updated('A', "'up', 'done', R to S2, 'done', ")}, 'up', 'skip'`],
   ['drains the NLB member of each node', guests('low', farm), { guests: { nlb: ['S1', 'S2'] } }, `${drainedNlb('A', 'S1')}, ${drainedNlb('B', 'S2')}`],
-  ['fails a primary over in guests outside the cluster', local, { answers: ['accept', 'skip'], guests: { roles: [{ name: 'Db', owner: 'S2' }], unclustered: [{ name: 'S1', node: 'A' }, { name: 'S2', node: 'B' }] } }, `'accept', 'skip', ${updated('B', "'synchronized', 'accept', 'done', Db to S1, 'done', ")}, 'done', 'up', 'synchronized'`],
+  ['fails a primary over in guests outside the cluster', local, { answers: ['accept', 'skip'], guests: { roles: [{ name: 'Db', owner: 'S2' }], unclustered: [{ name: 'S1', node: 'A' }, { name: 'S2', node: 'B' }] } }, `'accept', 'skip', ${updated('B', "'synchronized', 'up', 'accept', 'done', Db to S1, 'done', ")}, 'done', 'up', 'synchronized'`],
   ['leaves members alone that move live', guests('medium', `${guestService}\n${farm}`), { owners: swapped, guests: { roles: [{ name: 'R', owner: 'S2' }], nlb: ['S1', 'S2'] } }, `${updated('A')}, ${updated('B')}`],
   ['drains no node that has another member than planned', guests('low', guestService), { owners: swapped, answers: ['begin', 'check', 'stop'] }, "'begin', 'check', 'stop'", notTold],
   ['drains no node that has all members', guests('low', farm), { owners: { S2: 'A' }, answers: ['begin', 'check', 'stop'], guests: { nlb: ['S1', 'S2'] } }, "'begin', 'check', 'stop'", notTold],

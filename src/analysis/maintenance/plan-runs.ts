@@ -72,7 +72,7 @@ function firstRefusedAction({ events }: Run, updates: readonly HostUpdate[]): re
   return step ? [{ host: step.host, text: refusal.text }] : [];
 }
 
-/** The patch night only drains, as Cluster-Aware Updating does. */
+/** The patch night only drains. */
 function measureKindsOf({ of, moveFirst }: MaintenanceRequest): ReadonlySet<MeasureKind> {
   if (of) return new Set(['prevention', 'manual_moves', 'memory_moves']);
   return new Set(moveFirst ? ['memory_moves'] : []);

@@ -63,7 +63,7 @@ it.each([
   const checklist = maintenanceScript(cluster, maintenanceOf(cluster).plan);
   expect(checklist).toContain('Check that the domain controller DC2 serves.');
   expect(checklist).toContain('Wait until the witness of G is online.');
-  expect(checklist).toContain('Wait until all members and witnesses of G are up');
+  expect(checklist).toContain('Wait until all members and the witness of G are up');
 });
 
 it('the checklist waits for a guest witness before the failback interrupts a member', () => {

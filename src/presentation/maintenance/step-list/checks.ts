@@ -22,7 +22,7 @@ import {
   type WorkContext,
 } from './context';
 import { mirrorChecks, mirrorsOff, redundancyWaits } from './equipment-steps';
-import { placementChecks, rejoinWaits } from './guest-steps';
+import { guestHealthTasks, placementChecks } from './guest-steps';
 import { rolesLeftBehind } from './node-steps';
 import { witnessNeeds } from './quorum-steps';
 import { databaseChecks, replicaCommand } from './replica-steps';
@@ -132,6 +132,7 @@ export function readinessChecks(context: WorkContext): readonly Task[] {
     ...databaseChecks(cluster),
     ...(controllersOff(context) === 'some' ? [controller] : []),
     ...placementChecks(context),
+    ...(context.step.measures.stopsCluster ? [] : guestHealthTasks(context, 'Check that')),
     ...acceptances(context),
   ];
 }
@@ -200,7 +201,7 @@ export function closingStep(context: WorkContext): Step {
     ...(staying.length > 0
       ? [byHand(`Check that ${formatNames(staying)} ${staying.length === 1 ? 'runs' : 'run'} again`)]
       : []),
-    ...rejoinWaits(context),
+    ...guestHealthTasks(context, 'Wait until'),
     ...redundancyWaits(context),
     ...(step === plan.steps.at(-1) ? databaseChecks(cluster) : []),
   ];

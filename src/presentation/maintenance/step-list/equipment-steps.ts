@@ -8,6 +8,7 @@ import { distinct, groupBy, present } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import { describeWorkElement } from '../reasons';
 import { formatNames, hostsOf, namesOf, offWithEquipment, type Part, type WorkContext } from './context';
+import { multipathCommands } from './storage-steps';
 import { byHand, byScript, stepOf, type Step, type Task } from './step';
 
 /** Returns the names of the mirrors of which an array or the arbiter is off during the work. */
@@ -27,7 +28,9 @@ export function mirrorChecks(mirrors: readonly string[]): readonly Task[] {
   );
 }
 
-const pathCommands = ['Get-NetAdapter', 'mpclaim -s -d'];
+function pathCommands({ cluster }: WorkContext): readonly string[] {
+  return ['Get-NetAdapter', ...multipathCommands(cluster)];
+}
 
 /** Returns the switches and arrays without which the nodes that stay on need their other paths. */
 function pathsOff(context: WorkContext): readonly string[] {
@@ -40,7 +43,7 @@ function pathsOff(context: WorkContext): readonly string[] {
 
 /** Returns the waits for what has had no redundancy during the work. */
 export function redundancyWaits(context: WorkContext): readonly Task[] {
-  const paths = byHand('Wait until all adapters and storage paths of each node are up again', pathCommands);
+  const paths = byHand('Wait until all adapters and storage paths of each node are up again', pathCommands(context));
   return [
     ...(pathsOff(context).length > 0 ? [paths] : []),
     ...mirrorsOff(context).map((name) =>
@@ -56,7 +59,7 @@ export function equipmentChecks(context: WorkContext): readonly Task[] {
   const paths = `Check on each running node that the adapters and storage paths that do not use ${formatList(off, 'or')} are up`;
   return [
     ...(hosts.length > 0 ? [byHand(`Wait until the power of ${formatNames(hosts)} is off`, [], 'off')] : []),
-    ...(off.length > 0 ? [byHand(paths, pathCommands)] : []),
+    ...(off.length > 0 ? [byHand(paths, pathCommands(context))] : []),
   ];
 }
 

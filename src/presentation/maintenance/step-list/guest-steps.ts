@@ -12,7 +12,16 @@ import { isOffByDesign } from '../../../run/applications';
 import { nameInSlot } from '../../../run/input';
 import { distinct } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
-import { formatNames, hostsOf, nameList, namesOf, subjectOf, type Part, type WorkContext } from './context';
+import {
+  formatNames,
+  hostsOf,
+  nameList,
+  namesOf,
+  offWithEquipment,
+  subjectOf,
+  type Part,
+  type WorkContext,
+} from './context';
 import { databaseChecks, failoverStatements } from './replica-steps';
 import { byHand, byScript, stepOf, type Step, type Task } from './step';
 
@@ -52,7 +61,6 @@ export function drainNlbSteps({ actions }: Part): readonly Step[] {
       ),
       {
         reason: 'A drain lasts as long as any connection. To end it sooner, run nlb.exe stop.',
-        checks: [byHand('Check that the other NLB members serve')],
       },
     ),
   ];
@@ -126,14 +134,27 @@ export function guestRoleChecks({ cluster, plan, step }: WorkContext): readonly 
   });
 }
 
-/** The hosts do not see whether a guest is back in its own cluster. */
-export function rejoinWaits({ cluster, step }: WorkContext): readonly Task[] {
-  const names = namesOf(
-    guestsOf(cluster).filter((guest) =>
-      machinesNeededBy(cluster, guest).some((machine) => interruptsMachine(step, machine)),
-    ),
+/** Returns the clusters that are without a member or their witness at some time of the work. */
+function weakenedGuests(context: WorkContext): readonly ClusterOfGuests[] {
+  const { cluster, step } = context;
+  const off: readonly unknown[] = offWithEquipment(context).flatMap(({ devices, storages }) => [
+    ...devices,
+    ...storages,
+  ]);
+  return guestsOf(cluster).filter(
+    (guest) =>
+      machinesNeededBy(cluster, guest).some((machine) => interruptsMachine(step, machine)) ||
+      (guest.kind !== 'nlb_cluster' &&
+        providersOfWitness(cluster, guest.quorum).some((provider) => off.includes(provider))),
   );
-  return names.length > 0
-    ? [byHand(`Wait until all members and witnesses of ${formatNames(names)} are up`, [], 'up')]
-    : [];
+}
+
+/** The hosts do not see whether a guest is in its own cluster. `verb`: `Check that` or `Wait until`. */
+export function guestHealthTasks(context: WorkContext, verb: string): readonly Task[] {
+  return weakenedGuests(context).map((guest) => {
+    const isNlb = guest.kind === 'nlb_cluster';
+    const what = `all members${isNlb || !guest.quorum ? '' : ' and the witness'} of ${guest.name}`;
+    const commands = isNlb ? ['nlb.exe query'] : ['Get-ClusterNode', '(Get-ClusterQuorum).QuorumResource'];
+    return byHand(`${verb} ${what} are up`, inGuest(`a member of ${guest.name}`, commands), 'up');
+  });
 }

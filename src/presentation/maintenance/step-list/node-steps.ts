@@ -36,9 +36,10 @@ export function pauseSteps(part: Part): readonly Step[] {
   return [stepOf(byScript(`Pause ${formatNames(nodes)}`, joined(pauses)), { reason })];
 }
 
-/** Returns the roles that stay on their nodes in the plan. A primary never does: its own check moves it. */
+/** Returns the roles that stay on their nodes in the plan. A primary that runs never does: its own check moves it. */
 export function rolesLeftBehind({ step }: WorkContext): readonly string[] {
-  return namesOf(step.leftBehind.filter((group) => !hasAvailabilityGroup(group)));
+  const stopped = step.measures.stops.map(({ target }) => target);
+  return namesOf(step.leftBehind.filter((group) => !hasAvailabilityGroup(group) || stopped.includes(group)));
 }
 
 /** Microsoft only documents the drain of a node that is up, so a paused one is resumed for it. */

@@ -141,9 +141,10 @@ function diskSteps({ cluster }: Part, text: string, reason: string, switchover: 
       ? []
       : [stepOf(byScript(`Make the replication of ${disk.name} ${mode.toLowerCase()}`, diskModeCommands(disk, mode)))];
   const checks = replicaChecks(cluster);
+  const reversed = byHand(`Check that the source of ${disk.name} is now on ${switchover.to}`, ['Get-SRPartnership']);
   return [
     ...modeSteps('Synchronous'),
-    stepOf(diskSwitch(cluster, text, disk, switchover), { reason, checks, waits: checks }),
+    stepOf(diskSwitch(cluster, text, disk, switchover), { reason, checks, waits: [...checks, reversed] }),
     ...modeSteps('Asynchronous'),
   ];
 }

@@ -20,6 +20,14 @@ export function scaleUnitsOf(cluster: Cluster): string | undefined {
   return hasPool(cluster) ? scaleUnits[cluster.version] : undefined;
 }
 
+/** Returns the commands that show the paths to arrays. Pools and shares do not use MPIO. */
+export function multipathCommands({ storages }: Cluster): readonly string[] {
+  const usesMpio = storages.all.some(({ values }) => values.kind !== 'storage_spaces_direct' && values.kind !== 'smb');
+  return usesMpio
+    ? ['mpclaim -s -d  # lists the disks', 'mpclaim -s -d 0  # for each disk: its paths must be Active']
+    : [];
+}
+
 /** Once a pool lacks a node, it refuses the maintenance mode for the drives of another. So only the first node gets it. */
 export function storageModeSteps(context: WorkContext, verb: 'Enable' | 'Disable'): readonly Step[] {
   const units = scaleUnitsOf(context.cluster);
@@ -92,7 +100,7 @@ export function onlineVolumeSteps(context: WorkContext): readonly Step[] {
     commands: ['Get-StoragePool -IsPrimordial $false'],
     script: ['Wait-Pool'],
   });
-  const paths = byHand('Wait until each node has its paths to the storage again', ['mpclaim -s -d']);
+  const paths = byHand('Wait until each node has its paths to the storage again', multipathCommands(context.cluster));
   const checks = [hasPool(context.cluster) ? healthy : paths];
   return [stepOf(byScript(`Bring ${volumes.text} online`, volumeCommands(volumes, 'Start')), { checks })];
 }
