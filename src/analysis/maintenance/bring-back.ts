@@ -13,9 +13,9 @@ import { performWithRelief } from './member-relief';
 import { hasLeft, machineNames, movesOf, preemptedIn, tryMove } from './moves';
 import { performMoves, tryAnyMove } from './role-moves';
 import { actionsSince, eventsSince, isMachineOnline, ownerOf, perform, roundUp, type PlanRun } from './plan-run';
-import { restoreQuorum, switchBack } from './quorum-and-replicas';
+import { restoreQuorum, readySwitchbacks, switchOver } from './quorum-and-replicas';
 import type { DrainedHost, GroupMove, HostUpdate } from './step';
-import { divideStarts, startInOrder } from './stop-and-start';
+import { divideStarts, startInOrder, stopTogether } from './stop-and-start';
 import { areOnline, groupsStoppedBy, haveJoined, startAndResume, switchOn, timeOff } from './switch-on';
 
 /** Returns the time from the first stop of a virtual machine until it is online again, or until the last event. */
@@ -102,6 +102,21 @@ function restoreDomain(cluster: Cluster, run: PlanRun, { measures, stopped }: Dr
   return { laterStarts: withCluster.filter((together) => !first.includes(together)), moves };
 }
 
+/** A role moves with its disk. If it was stopped to get there, it is stopped to get back, because a saved state may not be restored. */
+function switchBackAfterStarts(cluster: Cluster, run: PlanRun, { measures, stopped }: DrainedHost): void {
+  const ready = readySwitchbacks(run, measures.switchovers);
+  const roles = ready.map(({ of, name }) => of === 'disk' && cluster.diskResources.get(name.toLowerCase())?.group);
+  const moving = stopped
+    .map(({ owners, targets }) => ({
+      owners,
+      targets: targets.filter(({ kind, key }) => kind === 'group' && roles.includes(key)),
+    }))
+    .filter(({ targets }) => targets.length > 0);
+  for (const { targets } of moving) stopTogether(run, targets);
+  switchOver(run, ready);
+  startInOrder(cluster, run, measures, moving);
+}
+
 /** A node that the design has as paused is only resumed to take its roles back. */
 function pauseAgain(run: PlanRun, measures: Measures): void {
   const resumed = leavingNodes(measures).filter(
@@ -153,7 +168,7 @@ function undoMeasures(cluster: Cluster, run: PlanRun, departure: DrainedHost, wo
   run.wait(() => haveJoined(cluster, run, measures) && !run.areGroupsChanging());
   const { laterStarts, moves } = restoreDomain(cluster, run, departure);
   const movesBack = moveBack(cluster, run, departure);
-  switchBack(run, measures.switchovers);
+  switchOver(run, readySwitchbacks(run, measures.switchovers));
   const offlineMoves = [...moves, ...moveFailedBack(run, failed), ...startInOrder(cluster, run, measures, laterStarts)];
   // A node can need a domain controller that has only just started.
   run.waitForRetries(() => haveJoined(cluster, run, measures));
@@ -161,7 +176,7 @@ function undoMeasures(cluster: Cluster, run: PlanRun, departure: DrainedHost, wo
   restoreQuorum(run, measures);
   const undone_ms = Math.max(resumed_ms, roundUp(run.now_ms));
   run.wait();
-  switchBack(run, measures.switchovers);
+  switchBackAfterStarts(cluster, run, departure);
   run.waitForClients();
   waitForStopped(run, eventsSince(run, from_ms));
 

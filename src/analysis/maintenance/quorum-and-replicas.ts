@@ -60,11 +60,9 @@ export function switchOver(run: PlanRun, switchovers: readonly Switchover[]): vo
   run.wait(() => due.every(({ name, to }) => isPrimary(run.state, name, to)) && !run.areGroupsChanging());
 }
 
-/** Switches back to the replicas that are up to date again. */
-export function switchBack(run: PlanRun, switchovers: readonly Switchover[]): void {
-  const ready = switchovers.filter(({ name, from }) => stateOfReplica(run.state, name, from) === 'secondary');
-  switchOver(
-    run,
-    ready.map((switchover) => ({ ...switchover, from: switchover.to, to: switchover.from })),
-  );
+/** Returns the ways back to the replicas that are up to date again. */
+export function readySwitchbacks({ state }: PlanRun, switchovers: readonly Switchover[]): readonly Switchover[] {
+  return switchovers
+    .filter(({ name, from }) => stateOfReplica(state, name, from) === 'secondary')
+    .map((switchover) => ({ ...switchover, from: switchover.to, to: switchover.from }));
 }

@@ -18,13 +18,29 @@ interface Machine {
   readonly priority: (typeof priorities)[number];
 }
 
+function placed(machine: Pick<Machine, 'gb' | 'priority'>, index: number): Machine {
+  return { ...machine, name: `V${index}`, node: `H${(index % 3) + 1}` };
+}
+
 /** Each node runs up to two machines, which always fit on it. */
 const anyMachines = fc
   .array(fc.record({ gb: fc.integer({ min: 8, max: 29 }), priority: fc.constantFrom(...priorities) }), {
     minLength: 4,
     maxLength: 6,
   })
-  .map((all) => all.map((machine, index): Machine => ({ ...machine, name: `V${index}`, node: `H${(index % 3) + 1}` })));
+  .map((all) => all.map(placed));
+
+/** Stopping V2 would save two others, but a failure of the node would leave it running. */
+const oneStopForTwo = (
+  [
+    [20, 'low'],
+    [15, 'low'],
+    [24, 'low'],
+    [24, 'high'],
+    [21, 'high'],
+    [25, 'medium'],
+  ] as const
+).map(([gb, priority], index) => placed({ gb, priority }, index));
 
 function designOf(machines: readonly Machine[]): string {
   return [
@@ -47,11 +63,11 @@ function allMeasures([machine, ...others]: readonly Machine[]): readonly (readon
   );
 }
 
-/** For each priority: what is off although it need not leave its node, and all that is off. */
-function costOf(machines: readonly Machine[], off: readonly string[]): readonly number[] {
+/** For each priority: what is off although it would run if the node failed, and all that is off. */
+function costOf(machines: readonly Machine[], offAnyway: readonly string[], off: readonly string[]): readonly number[] {
   return priorities.flatMap((priority) => {
     const own = machines.filter((machine) => machine.priority === priority && off.includes(machine.name));
-    return [own.filter(({ node }) => node !== 'H1').length, own.length];
+    return [own.filter(({ name }) => !offAnyway.includes(name)).length, own.length];
   });
 }
 
@@ -59,14 +75,18 @@ it('the plan for a node stops no more than the best of all measures', () => {
   const property = fc.property(anyMachines, (machines) => {
     const cluster = clusterOf(designOf(machines));
     const plan = runToEnd(planMaintenance(cluster, { of: ['node H1'], order: undefined, update_ms: 3_600_000 }));
+    const failed = simulate(cluster, inputOfActions(['0s fail node H1'], '--at'));
+    const offAnyway = failed.outages.map(({ subject }) => subject.name);
     const planned = costOf(
       machines,
+      offAnyway,
       plan.stopped.map(({ name }) => name),
     );
     const cheaper = allMeasures(machines).filter((actions) => {
       const { events, outages } = simulate(cluster, inputOfActions([...actions, '2h shutdown node H1'], '--at'));
       const cost = costOf(
         machines,
+        offAnyway,
         outages.map(({ subject }) => subject.name),
       );
       return (
@@ -76,5 +96,5 @@ it('the plan for a node stops no more than the best of all measures', () => {
     });
     expect(cheaper).toEqual([]);
   });
-  fc.assert(property, { numRuns: propertyRuns(20) });
+  fc.assert(property, { numRuns: propertyRuns(20), examples: [[oneStopForTwo]] });
 });

@@ -62,9 +62,11 @@ function outagesOfWork(run: Run, { start_ms }: Maintenance, step: MaintenanceSte
   return run.outages.filter(({ from_ms, to_ms }) => from_ms < end_ms && (to_ms ?? Infinity) >= booted_ms);
 }
 
-function refusedOrders({ events }: Run): readonly string[] {
+/** When a node is resumed, the cluster itself decides which roles fail back. */
+function refusedOrders({ events }: Run, { actions }: Maintenance): readonly string[] {
+  const orders = new Set(actions.filter(({ phrase }) => phrase.form !== 'resume node').map(({ text }) => text));
   return events
-    .filter(({ code, cause }) => code === 'refused' && eventOf(events, cause ?? 0)?.kind === 'action')
+    .filter(({ code, cause }) => code === 'refused' && orders.has(eventOf(events, cause ?? 0)?.text ?? ''))
     .map(({ text }) => text);
 }
 
@@ -102,7 +104,7 @@ export function* aPlanThatPassesLosesNothing(sample: Sample): Iterable<Compariso
   for (const plan of plansOf(sample).filter(({ isPossible }) => isPossible)) {
     const run = runOf(cluster, plan.actions);
     const served = run.outages.filter(({ subject }) => findService(cluster, subject));
-    yield none(`refused in ${nameOf(plan)}`, refusedOrders(run));
+    yield none(`refused in ${nameOf(plan)}`, refusedOrders(run, plan));
     yield none(`lost data in ${nameOf(plan)}`, dataLossIn(run));
     yield none(`down after ${nameOf(plan)}`, namesOf(served.filter(({ to_ms }) => to_ms === null)));
     const count = (form: string): number => plan.actions.filter(({ phrase }) => phrase.form === form).length;
@@ -119,7 +121,7 @@ export function* aPlanThatPassesLosesNothing(sample: Sample): Iterable<Compariso
 /** A role that only clients cannot reach has not stopped, so nothing in it can be damaged. */
 export function* safetyOfWork(cluster: Cluster, plan: Maintenance): Iterable<Comparison> {
   const run = runOf(cluster, plan.actions);
-  yield none(`refused in ${nameOf(plan)}`, refusedOrders(run));
+  yield none(`refused in ${nameOf(plan)}`, refusedOrders(run, plan));
   yield none(`lost data in ${nameOf(plan)}`, dataLossIn(run));
   for (const step of plan.steps) {
     const crashed = outagesOfWork(run, plan, step).filter(
@@ -143,13 +145,26 @@ function downAfter(cluster: Cluster, actions: readonly TimedAction[]): readonly 
   return namesOf(outages.filter(({ subject, to_ms }) => to_ms === null && findService(cluster, subject)));
 }
 
-/** Some designs run, but can never start again. So a plan is held against turning its element off and on without any measure. */
+function asPowerLoss(action: TimedAction): TimedAction {
+  const { phrase } = action;
+  const verb = phrase.verb === 'shutdown' ? 'fail' : 'repair';
+  return { ...action, phrase: { ...phrase, verb, form: phrase.form.replace(phrase.verb, verb) } };
+}
+
+/**
+ * Some designs run, but can never start again. So a plan is held against turning its element off and on without any measure,
+ * and against cutting its power, which saves no guest.
+ */
 export function* whatReturnsWithoutAPlanReturnsWithIt(sample: Sample): Iterable<Comparison> {
   const { cluster } = sample;
   if (!runsAtRest(sample)) return;
   for (const plan of elementPlansOf(sample)) {
     const switched = plan.actions.filter(({ phrase }) => phrase.verb === 'shutdown' || startsPower.has(phrase.form));
-    yield within(`down after ${nameOf(plan)}`, downAfter(cluster, plan.actions), downAfter(cluster, switched));
+    const down = downAfter(cluster, plan.actions);
+    const downAnyway = [switched, switched.map(asPowerLoss)].flatMap((actions) =>
+      down.length > 0 ? downAfter(cluster, actions) : [],
+    );
+    yield within(`down after ${nameOf(plan)}`, down, downAnyway);
   }
 }
 

@@ -146,7 +146,7 @@ export function bootSteps(context: WorkContext): readonly Step[] {
     'Enable and start the cluster service on all nodes',
     startupCommands(activeNodes(cluster), 'Automatic'),
   );
-  return [stepOf(enable, { checks: [booted] })];
+  return [stepOf(enable, { checks: nodes.length > 0 ? [booted] : [] })];
 }
 
 export function startClusterSteps(part: Part): readonly Step[] {
