@@ -42,7 +42,6 @@ export const layers = {
       '@modelcontextprotocol/server',
       'zod',
       'diff',
-      'stubborn-fs',
       '@resvg/resvg-wasm',
       '@expo-google-fonts/open-sans',
       'node:',

@@ -289,10 +289,9 @@ export type Call =
 /** Exit statuses: success, problems found, invalid arguments or unreadable file. */
 export const exitStatuses = { success: 0, problemsFound: 1, usageError: 2 } as const;
 
-/** A file and its new content. `like`: the file whose permissions it gets; by default it keeps its own. */
+/** A file and its new content. */
 export interface NewContent {
   readonly file: string;
-  readonly like?: string;
   readonly bytes: Uint8Array;
   /** Whether the content is a change of the file's own text, as with `--write`. No copy is kept then. */
   readonly isEdit?: true;

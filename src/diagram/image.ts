@@ -1,5 +1,6 @@
 /** Draws a view as an image that stands alone, for *Export Diagram…*, the command line and the report. */
 
+import { generator } from '../util/generator';
 import type { Cluster } from '../model/cluster';
 import { present } from '../util/arrays';
 import { formatCount, paragraph as joinSentences } from '../util/text';
@@ -104,7 +105,7 @@ function imageOfSections(title: string, width: number, sections: readonly Sectio
   for (const section of sections) painted.push(section(painted.at(-1)?.bottom ?? 0, width));
   const height = (painted.at(-1)?.bottom ?? 0) + gap;
   const root = { xmlns: 'http://www.w3.org/2000/svg', width, height, viewBox: `0 0 ${width} ${height}` };
-  const image = element('svg', { ...root, role: 'img', 'font-family': fonts.file }, [
+  const image = element('svg', { ...root, 'data-generator': generator, role: 'img', 'font-family': fonts.file }, [
     element('title', {}, [title]),
     element('rect', { width, height, fill: lightTheme.canvas }),
     ...painted.flatMap(({ parts }) => parts),

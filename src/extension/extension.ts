@@ -34,6 +34,7 @@ import { planPage } from './shared/plan-page';
 import { planningFeature } from './shared/planning-tab';
 import { EditHistory } from './shared/history';
 import { PropertiesOpener } from './shared/properties';
+import { warnOfUnfinishedWrite } from './shared/save';
 import { ElementSelection } from './shared/selection';
 import type { Feature } from './shared/services';
 
@@ -109,7 +110,9 @@ export function registerFeatures(
   context.subscriptions.push(...[...features, ...platformFeatures].map((register) => register(services)));
 
   const startFor = (document: vscode.TextDocument): void => {
-    if (isDesign(document)) void guard(log, 'start the language server', () => server.start());
+    if (!isDesign(document)) return;
+    void guard(log, 'start the language server', () => server.start());
+    void guard(log, 'look for an unfinished write', () => warnOfUnfinishedWrite(document.uri));
   };
   context.subscriptions.push(vscode.workspace.onDidOpenTextDocument(startFor));
   vscode.workspace.textDocuments.forEach(startFor);

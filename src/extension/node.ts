@@ -1,5 +1,6 @@
 /** The entry point of the extension on the desktop. */
 
+import './without-eval';
 import type { ExtensionContext } from 'vscode';
 import { LanguageClient, TransportKind } from 'vscode-languageclient/node';
 import { languageId } from '../protocol/server';

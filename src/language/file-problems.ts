@@ -1,7 +1,8 @@
 /** Finds problems of a file as a whole: it is binary, or it has letters that could not be decoded. */
 
 import type { Declaration, Problem } from './declaration';
-import { lineStartsOf } from './span';
+import { isBlockName } from './schema/schema';
+import { lineStartsOf, type Span } from './span';
 import { lostBytes } from './tokens';
 
 /**
@@ -43,4 +44,26 @@ export function lostLetterInStatement({ text, comments }: Declaration): number |
   let at = text.indexOf(lostBytes);
   for (const { span } of comments) if (span.start <= at && at < span.end) at = text.indexOf(lostBytes, span.end);
   return at < 0 ? undefined : at;
+}
+
+/** What UTF-16 makes of pairs of ASCII characters. Asian scripts are in this range, too. */
+const pairsOfAscii = /[\u0900-\u7E7E]{3,}/g;
+
+function spellsStatement(run: string): boolean {
+  const pairs = Array.from({ length: run.length }, (_, at) => [run.charCodeAt(at) & 0xff, run.charCodeAt(at) >> 8]);
+  return [pairs, pairs.map((pair) => pair.toReversed())].some((bytes) => {
+    const words = bytes
+      .flat()
+      .map((code) => String.fromCharCode(code))
+      .join('')
+      .split(/\s/);
+    return words.slice(0, -1).some((word) => isBlockName(word) || word === 'include');
+  });
+}
+
+/** Finds statements with one byte for each letter in a file in UTF-16, as after `>>` from another program. */
+export function otherEncodingIn(text: string): Span | undefined {
+  for (const { 0: run, index: start } of text.matchAll(pairsOfAscii))
+    if (spellsStatement(run)) return { start, end: start + run.length };
+  return undefined;
 }

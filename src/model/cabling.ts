@@ -2,6 +2,7 @@
 import { present } from '../util/arrays';
 import type { Cluster } from './cluster';
 import type { Adapter, ClusterNode, Network, Server, Storage, Switch } from './elements';
+import { mirrorOf } from './mirrors';
 import { adaptersOn, carries, carriesClients, isConnected, pathNetworksOf } from './networks';
 import { reaches } from './owners';
 import { siteOf } from './sites';
@@ -35,7 +36,8 @@ export function farEnd(cluster: Cluster, adapter: Adapter): FarEnd | undefined {
     return found && { kind: 'switch', switch: found };
   }
   const { nodes, storages } = othersOnNetworksOf(cluster, adapter);
-  const [storage] = storages;
+  // The arrays of a virtual SAN are reached through the adapters of their nodes.
+  const [storage] = storages.filter(({ key }) => nodes.length !== 1 || !mirrorOf(cluster, key)?.isOnNodes);
   if (storage) return storages.length === 1 ? { kind: 'storage', storage } : undefined;
   const [own, [other]] = [cluster.nodes.get(adapter.node), nodes];
   if (!own || !other || nodes.length > 1) return undefined;

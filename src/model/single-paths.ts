@@ -2,6 +2,7 @@
 import { adaptersOf, Connectivity, farEnd, storagePaths, type CablingPart } from './cabling';
 import type { Cluster } from './cluster';
 import type { Adapter, ClusterNode, Network, Storage, Switch } from './elements';
+import { mirrorOf } from './mirrors';
 import { carries, carriesHeartbeats, isConnected, pathNetworksOf } from './networks';
 import { siteOf } from './sites';
 
@@ -23,9 +24,11 @@ export function heartbeatPathsOf({ nodes, networks }: Cluster): readonly Adapter
   });
 }
 
-/** Returns the adapters that lead from each node to a storage. Nodes that also have a network without adapters are left out. */
-export function storagePathsOf({ nodes }: Cluster, storage: Storage): readonly AdapterPaths[] {
-  return nodes.all.flatMap((node) => {
+/** Returns the adapters that lead from each node to a storage. Nodes that hold one of its arrays, or also have a network without adapters, are left out. */
+export function storagePathsOf(cluster: Cluster, storage: Storage): readonly AdapterPaths[] {
+  const arrays = mirrorOf(cluster, storage.key)?.arrays ?? [];
+  return cluster.nodes.all.flatMap((node) => {
+    if (arrays.some(({ place }) => place === node)) return [];
     const adapters = storagePaths(node, storage);
     return adapters.length === 0 || hasOtherPath(node, pathNetworksOf(storage)) ? [] : [{ node, storage, adapters }];
   });

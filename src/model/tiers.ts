@@ -5,6 +5,7 @@ import { membersBehind } from './applications';
 import type { Cluster } from './cluster';
 import { type DataOwner, dataOwnersOf, roleOfOwner } from './copies';
 import type { Application, Tier } from './elements';
+import { isAssumed } from './stated';
 
 /** The two classes of failures, each with its own targets. */
 export const scopes = ['component', 'disaster'] as const;
@@ -42,8 +43,19 @@ export function targetAttribute({ values }: Tier, scope: Scope, target: 'rto' | 
   return scope === 'disaster' && values[own] !== undefined ? own : target;
 }
 
+/** Targets that an import has made up are not extended to disasters, because they would demand backups that nobody has asked for. */
+export function hasTargets(tier: Tier, scope: Scope): boolean {
+  return scope === 'component' || statesDisasterTarget(tier) || !isAssumed(tier, 'rto');
+}
+
+export function statesDisasterTarget({ values }: Tier): boolean {
+  return (values.disaster_rto ?? values.disaster_rpo) !== undefined;
+}
+
+/** A target that the tier does not have is endless. */
 export function targetsOf(tier: Tier, scope: Scope): Targets {
-  const valueOf = (target: 'rto' | 'rpo'): number => tier.values[targetAttribute(tier, scope, target)] ?? 0;
+  const valueOf = (target: 'rto' | 'rpo'): number =>
+    hasTargets(tier, scope) ? (tier.values[targetAttribute(tier, scope, target)] ?? 0) : Infinity;
   return { rto_ms: valueOf('rto'), rpo_ms: valueOf('rpo') };
 }
 

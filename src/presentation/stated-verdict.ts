@@ -59,9 +59,13 @@ export function firstLines(stated: StatedVerdict, fits: (headline: string) => bo
   return { headline: fits(counted) ? counted : headline, ofDoubt: '' };
 }
 
+export interface JudgedHeadline extends MarkedAnswer {
+  readonly passes: boolean;
+}
+
 /** Returns the headline with the gravest doubt, as a sentence. */
-export function markedHeadline(stated: StatedVerdict): MarkedAnswer {
-  return { mark: stated.mark, text: `${firstLines(stated).headline}.` };
+export function markedHeadline(stated: StatedVerdict): JudgedHeadline {
+  return { mark: stated.mark, passes: stated.passes, text: `${firstLines(stated).headline}.` };
 }
 
 /** Returns the words for a page, whose headline has two lines at most. */

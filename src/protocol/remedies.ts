@@ -28,7 +28,7 @@ export interface RemedyView {
   /** Whom it helps if that is not all, and its price; can be empty. */
   readonly remark: string;
   readonly sideEffects?: SideEffectsView | undefined;
-  /** Whether the answer is then not red. */
+  /** Whether the verdict then passes. False until the remedy is checked. */
   readonly passes: boolean;
   /** It is not an improvement, but a fact whose absence leaves a run untested. */
   readonly isFact?: true;

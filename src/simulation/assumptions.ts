@@ -288,7 +288,7 @@ export const assumptionRules = {
   },
   'mirror-arbitration': {
     section: 'Storage',
-    text: 'An array of a mirror serves if it is up to date, and reaches the other array or the arbiter. One that already serves alone needs neither. An array that is shut down hands over first. Without an arbiter, only the first array serves alone, or either node of a virtual SAN. With mirrored = true, the first array can be in either place, and the worse case counts. After both were off, the storage serves once both are back, or the one that was off last and the arbiter. Vendors differ, and these are the worst of their rules.',
+    text: 'An array of a mirror serves if it is up to date, and reaches the other array or the arbiter. One that already serves alone needs neither. An array that is shut down hands over first. Without an arbiter, only the first array serves alone, or either node of a virtual SAN. If both then run without reaching each other, both may take writes, and data may be lost. With mirrored = true, the first array can be in either place, and the worse case counts. After both were off, the storage serves once both are back, or the one that was off last and the arbiter. Vendors differ, and these are the worst of their rules.',
     source: sources.mirrorFailures,
   },
   'mirror-race': {

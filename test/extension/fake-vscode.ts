@@ -174,11 +174,14 @@ export const workspace = {
   fs: {
     isWritableFileSystem: () => true,
     stat: (uri: Uri) =>
-      desktop.missing.includes(uri.toString()) ? Promise.reject(new Error('not found')) : Promise.resolve({ type: 1 }),
+      desktop.missing.includes(uri.toString()) || uri.path.endsWith('.pending-write')
+        ? Promise.reject(new Error('not found'))
+        : Promise.resolve({ type: 1 }),
     readFile: () => Promise.resolve(desktop.bytes),
     readDirectory: () => Promise.resolve([]),
     writeFile: (uri: Uri) => called(`write ${uri.toString()}`, undefined),
     rename: () => Promise.resolve(),
+    delete: () => Promise.resolve(),
   },
 };
 export const commands = {

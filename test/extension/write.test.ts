@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type * as vscode from 'vscode';
-import { writeWhole, type WritableFiles } from '../../src/extension/shared/write';
+import { describeUnfinished, writeWhole, type WritableFiles } from '../../src/extension/shared/write';
 
 function uriOf(path: string): vscode.Uri {
   return { path, with: (change: { path: string }) => uriOf(change.path) } as unknown as vscode.Uri;
@@ -17,13 +17,13 @@ function failure(code: string): Error {
 function filesWith(
   contents: Map<string, string>,
   fails: (path: string) => Error | undefined = () => undefined,
-  type = 1,
 ): WritableFiles {
   return {
     stat: ({ path }) => {
       if (!contents.has(path)) return Promise.reject(failure('FileNotFound'));
-      return Promise.resolve({ type, ctime: 0, mtime: 0, size: 0 });
+      return Promise.resolve({ type: 1, ctime: 0, mtime: 0, size: 0 });
     },
+    readFile: ({ path }) => Promise.resolve(new TextEncoder().encode(contents.get(path))),
     writeFile: ({ path }, bytes) => {
       const error = fails(path);
       if (error?.message !== 'NoPermissions') contents.set(path, '');
@@ -32,6 +32,7 @@ function filesWith(
       return Promise.resolve();
     },
     rename: (from, to) => {
+      if (contents.has(to.path)) return Promise.reject(failure('FileExists'));
       contents.set(to.path, contents.get(from.path) ?? '');
       contents.delete(from.path);
       return Promise.resolve();
@@ -70,9 +71,18 @@ describe('a file that the extension writes', () => {
     expect([...contents]).toEqual([[target, 'new']]);
   });
 
-  it('is written through a symbolic link', async () => {
-    const files = filesWith(new Map([[target, 'old']]), undefined, 65);
-    files.rename = () => Promise.reject(new Error('The link is replaced.'));
-    await expect(writeWhole(files, uriOf(target), bytes)).resolves.toBeUndefined();
+  it('leaves no copy if the file refuses the write', async () => {
+    const contents = new Map([[target, 'old']]);
+    const files = filesWith(contents, (path) => (path === target ? failure('NoPermissions') : undefined));
+    await expect(writeWhole(files, uriOf(target), bytes)).rejects.toThrow(/^NoPermissions\.$/);
+    expect([...contents]).toEqual([[target, 'old']]);
+  });
+
+  it('has its new content in a copy that the error and the next read name, if it is cut off', async () => {
+    const contents = new Map([[target, 'old']]);
+    const files = filesWith(contents, (path) => (path === target ? failure('Unknown') : undefined));
+    await expect(writeWhole(files, uriOf(target), bytes)).rejects.toThrow('is in run.hatrace.pending-write.');
+    expect(contents.get(`${target}.pending-write`)).toBe('new');
+    expect(await describeUnfinished(files, uriOf(target))).toContain('is in run.hatrace.pending-write.');
   });
 });

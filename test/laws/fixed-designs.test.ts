@@ -13,6 +13,7 @@ import { preferredFixesOf, remediesAfter } from './subjects/advice';
 import { harmsOf } from './subjects/harm';
 import { theImpactOfEachFailureIsThatOfItsRun } from './subjects/impact';
 import { whatStayedDownStillDoesWithoutAFact } from './subjects/omissions';
+import { aRunShowsWhatAFindingPredicts } from './subjects/predictions';
 import {
   maintenanceStaysPossibleWithCautiousValues,
   targetsStayMetWithCautiousValues,
@@ -37,6 +38,19 @@ describe.each(examples)('the example %s', (name) => {
     expect(await violationsOf(law, sample())).toEqual([]);
   });
 });
+
+const virtualSan = `cluster C { version = "2022" }
+switch Office  network LAN  network Storage { role = cluster }
+defaults { node { adapter A1 { switch = Office  networks = [LAN] }  adapter A2 { networks = [Storage] } } }
+node A  node B
+storage VSAN { kind = iscsi  mirrored = [A, B]  networks = [Storage] }`;
+
+it.each([...ruleExamples().map(({ code, incorrect }) => [code, incorrect]), ['a virtual SAN', virtualSan]])(
+  'no run refutes a finding in the example of %s',
+  async (_, text) => {
+    expect(await violationsOf(aRunShowsWhatAFindingPredicts, new Sample(text))).toEqual([]);
+  },
+);
 
 it.each(ruleExamples())('no advice does harm in the example of $code', ({ incorrect }) => {
   const sample = new Sample(incorrect);

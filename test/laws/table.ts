@@ -14,6 +14,7 @@ import * as needs from './subjects/needs';
 import * as omissions from './subjects/omissions';
 import * as oneAnswer from './subjects/one-answer';
 import * as plans from './subjects/plans';
+import * as predictions from './subjects/predictions';
 import * as questions from './subjects/questions';
 import * as recoveries from './subjects/recoveries';
 import * as results from './subjects/results';
@@ -43,6 +44,7 @@ export const laws: readonly (readonly [Law, Partial<Record<Family, number>>])[] 
 
   [needs.noServiceOutlivesItsNeeds, { plain: 40, infrastructure: 40 }],
   [needs.aFindingNamesEachSinglePointOfFailure, { plain: 20, infrastructure: 20 }],
+  [predictions.aRunShowsWhatAFindingPredicts, { infrastructure: 40, mistakes: 40 }],
 
   [names.renamingChangesNoVerdictOrFinding, { plain: 8, infrastructure: 6 }],
   [names.renamingChangesNoTarget, { targets: 5 }],

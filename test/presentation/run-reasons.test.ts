@@ -112,6 +112,12 @@ it.each([
   expect(/Site (\w+) kept quorum/.exec(sentence)?.[1]).toBe(site);
 });
 
+it('a site without nodes does not keep quorum', () => {
+  const cluster = clusterOf(`${sitesWithShareWitness}\nsite Empty`);
+  const cuts = ['Harbour', 'Empty'].map((site) => `0s disconnect site ${site} from site Airport`);
+  expect(describeResult(cluster, runOf(cluster, cuts)).sentence).toContain('Site Harbour kept quorum.');
+});
+
 it('a node resumes although one of its roles cannot fail back', () => {
   const cluster = clusterOf(`${head}${networks}\ngroup F { owner = HV-01  ip_address I { network = L1 } }`);
   const run = runOf(cluster, [

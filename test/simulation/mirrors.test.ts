@@ -110,8 +110,8 @@ describe('mirrored = true without an arbiter', () => {
     ['site B fails', unordered(), '0s fail site B', 'down', 'waiting down'],
     ['the other array is forced', unordered(), '0s fail array SAN in B; 1h force failover of SAN to A', 'interrupted', 'serving_alone down'],
     ['an array is shut down', unordered(), '0s shutdown array SAN in A', 'none', 'down serving_alone'],
-    ['the rooms separate', unordered(undefined, majorityInA), split, 'down', 'outdated serving_alone'],
-    ['they separate with a witness disk', unordered('Quorum'), split, 'interrupted', 'outdated serving_alone'],
+    ['the rooms separate', unordered(undefined, majorityInA), split, 'down, data at risk', 'outdated serving_alone'],
+    ['they separate with a witness disk', unordered('Quorum'), split, 'interrupted, data at risk', 'outdated serving_alone'],
   ])('%s, whichever node is declared first', (_, design, actions, outcome, states) => {
     for (const text of [design, design.replace(/(node A1 .*\n)(node B1 .*\n)/, '$2$1')]) {
       const result = run(text, actions);

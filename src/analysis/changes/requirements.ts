@@ -3,6 +3,7 @@ import { type Member, membersBehind } from '../../model/applications';
 import type { Tier } from '../../model/elements';
 import { requiredKinds } from '../../model/must-survive';
 import type { AnyElement } from '../../model/stated';
+import { isAssumed } from '../../model/stated';
 import {
   ownersWithoutTarget,
   scopes,
@@ -41,7 +42,8 @@ function looserTargets(services: readonly TierHolder[], old: Tier, current: Tier
         scope === 'disaster' && [old, current].every((tier) => targetAttribute(tier, scope, target) === target);
       const before_ms = targetsOf(old, scope)[`${target}_ms`];
       const after_ms = targetsOf(current, scope)[`${target}_ms`];
-      if (after_ms > before_ms && !isInherited)
+      const wasMadeUp = isAssumed(old, targetAttribute(old, scope, target)) && after_ms === Infinity;
+      if (after_ms > before_ms && !isInherited && !wasMadeUp)
         found.push({ type: 'looser_target', services, scope, target, before_ms, after_ms });
     }
   return found;

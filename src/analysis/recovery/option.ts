@@ -40,6 +40,8 @@ export type MissingFact =
   /** The virtual machine with the backups is destroyed, but its largest disk is left. */
   | { readonly kind: 'backup_machine'; readonly element: DataHolder }
   | { readonly kind: 'not_tested'; readonly untested: UntestedFaults }
+  /** The design has no sites, and no other disaster reaches the service. */
+  | { readonly kind: 'no_disaster' }
   | { readonly kind: 'skipped'; readonly faultKind: FaultKind };
 
 /** A downtime, or the period whose data is lost. */

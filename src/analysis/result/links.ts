@@ -1,8 +1,7 @@
 /** Which site of a run continues when the link between two sites fails. */
 
 import type { Cluster } from '../../model/cluster';
-import type { Site } from '../../model/elements';
-import { siteLinks } from '../../model/links';
+import type { ClusterNode, Site } from '../../model/elements';
 import { siteOf } from '../../model/sites';
 import { actionBehind, type Run } from '../../run/trace';
 
@@ -14,7 +13,10 @@ export function siteKeepingQuorum(cluster: Cluster, { events }: Run): Site | und
   const removed = removals
     .filter(({ id }) => id > action.id)
     .flatMap(({ subject }) => cluster.nodes.get(subject.name.toLowerCase()) ?? []);
-  const link = siteLinks(cluster).find(({ name }) => name === action.subject.name);
-  const remaining = link?.sites.filter(({ key }) => !removed.some((node) => siteOf(cluster, node) === key));
-  return remaining?.length === 1 ? remaining[0] : undefined;
+  const hasLeft = new Set(removals.map(({ subject }) => subject.name));
+  const stayed = cluster.nodes.all.filter(({ name, values }) => !hasLeft.has(name) && values.state !== 'down');
+  const has = (nodes: readonly ClusterNode[], { key }: Site): boolean =>
+    nodes.some((node) => siteOf(cluster, node) === key);
+  const remaining = cluster.sites.all.filter((site) => has(stayed, site) && !has(removed, site));
+  return remaining.length === 1 ? remaining[0] : undefined;
 }

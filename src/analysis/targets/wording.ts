@@ -184,6 +184,8 @@ export function describeMissing(missing: MissingFact): string {
       return `The largest disk of ${missing.element.name} is left, but ${missing.element.name} has to be set up again before it can restore. Keep all its files on the storage of the backups.`;
     case 'not_tested':
       return `The loss of ${formatList(missing.untested.faults.map(formatFailed))} is not tested.`;
+    case 'no_disaster':
+      return 'No disaster that was tried reaches it. Declare a site, and put the nodes in it.';
     case 'skipped':
       return `The design has too many ${elementKinds[missing.faultKind].plural} to fail each of them.`;
   }

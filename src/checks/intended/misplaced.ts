@@ -137,17 +137,29 @@ const mainResources: ReadonlySet<string> = new Set([
   'generic_script',
 ]);
 
-/** Checks whether a value would also apply to other elements in its new place, as the `growth` of a disk does in the cluster. */
-function widensMeaning({ disks }: Cluster, nesting: Nesting, { at: { block }, name, isNewQuorum }: Target): boolean {
-  if (isNewQuorum || nesting.some((around) => around.block === block)) return false;
+/** The blocks in which a property of the cluster is understood as just that. A storage has a witness and a preferred site of its own. */
+const partsOfCluster: ReadonlySet<string> = new Set([
+  'cluster',
+  'guest_cluster',
+  'quorum',
+  'witness',
+  'node',
+  'network',
+]);
+
+/** Checks whether a value can mean something else in its new place, as the `growth` of a disk does in the cluster. */
+function changesMeaning({ disks }: Cluster, nesting: Nesting, { at: { block }, name, isNewQuorum }: Target): boolean {
+  if (nesting.some((around) => around.block === block)) return false;
   const keyword = block.keyword.text;
+  const from = nesting[0].block.keyword.text;
   if (keyword === 'storage')
     return disks.all.filter(({ values }) => values.storage?.key === block.label?.text.toLowerCase()).length > 1;
-  if (keyword !== 'cluster') return false;
+  if (keyword !== 'cluster' && keyword !== 'quorum') return false;
+  if (!partsOfCluster.has(from)) return true;
+  if (isNewQuorum || keyword === 'quorum') return false;
   // Windows has these only once for each cluster.
   const isClusterProperty = blockSchema(keyword)?.attributes[name]?.property !== undefined;
-  const isReleaseOfNode = name === 'version' && nesting[0].block.keyword.text === 'node';
-  return !isClusterProperty && !isReleaseOfNode;
+  return !isClusterProperty && !(name === 'version' && from === 'node');
 }
 
 /** A value that is there already is never replaced. If several blocks are equally near, no fix is preferred. */
@@ -165,7 +177,7 @@ function moveFixes(cluster: Cluster, nesting: Nesting, misplaced: Misplaced): re
     .filter((target) => lacksName(target) || accepts(cluster, own.declaration, target, value));
   return free.slice(0, maxTargets).map((target) => ({
     title: `Move ${target.name} to ${describeTarget(target)}`,
-    preferred: free.length === 1 && !lacksName(target) && !widensMeaning(cluster, nesting, target),
+    preferred: free.length === 1 && !lacksName(target) && !changesMeaning(cluster, nesting, target),
     edits: moveEdits(own, misplaced, target),
   }));
 }

@@ -19,7 +19,7 @@ export function sizeBehindLabel(written: string, withWholeTb = false): string | 
 /** Returns the bytes of a drive whose label was read as a binary size; undefined for a size that no label has. */
 export function realSizeOf(bytes: number): number | undefined {
   const labelGb = labelsGb.find(
-    (gb) => bytes === gb * sizeUnits.GB || Math.abs(bytes - (gb / 1000) * sizeUnits.TB) < 1,
+    (gb) => bytes === gb * sizeUnits.GB || Math.abs(bytes - (gb / 1000) * sizeUnits.TB) < sizeUnits.MB,
   );
   return labelGb && sizeOfLabel(labelGb / 1000);
 }

@@ -102,7 +102,7 @@ function checkText(
 }
 
 export function checkCommand({ files, format, maxWarnings, verbose }: CheckCall, stdin: Uint8Array): CommandOutcome {
-  const sources = readDesigns(files, stdin);
+  const { designs: sources } = readDesigns(files, stdin);
   const designs = sources.map((source) => withSimulationFindings(withSingleFindings(checkSource(source))));
   const parts = partsAlone(designs);
   const report = { ...checkReport(designs.flatMap((design) => design.files)), ...(parts.length > 0 && { parts }) };

@@ -10,11 +10,10 @@ import { targetsOfDesign } from '../../analysis/targets/misses';
 import { designFailures } from '../../analysis/tolerance/single-faults';
 import type { Design } from '../../model/design';
 import { assumptionLines } from '../../presentation/assumptions';
-import type { MarkedAnswer } from '../../presentation/printout';
 import { questionLines } from '../../presentation/questions/verdict';
 import { questionViews } from '../../presentation/questions/view';
 import { calculateAndOfferRemedies, offerRemedies } from '../../presentation/remedies/offers';
-import { markedHeadline, verdictLines, otherDoubtLines } from '../../presentation/stated-verdict';
+import { type JudgedHeadline, markedHeadline, verdictLines, otherDoubtLines } from '../../presentation/stated-verdict';
 import { factQuestions } from '../../presentation/targets/offers';
 import { leadingVerdict } from '../../presentation/targets/verdict';
 import { namedVerdict } from '../../presentation/tolerance/design-verdict';
@@ -40,7 +39,7 @@ function* overviewOf(design: Design) {
   return { verdict, targets, failures, questions };
 }
 
-function* headlineOf({ design }: { readonly design: Design }): Work<MarkedAnswer> {
+function* headlineOf({ design }: { readonly design: Design }): Work<JudgedHeadline> {
   return markedHeadline((yield* overviewOf(design)).verdict);
 }
 

@@ -35,7 +35,7 @@ import { present, sumBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { countOf, paragraph } from '../../util/text';
 import { usageErrorOutcome, type CommandOutcome, type TestCall } from '../call';
-import { readDesigns } from '../io/design-folders';
+import { readDesignsToTest } from '../io/design-folders';
 import { readToRun, type SourceFile } from '../io/read';
 import { questionJson } from './common';
 import { diagnosticLines } from './diagnostics';
@@ -141,7 +141,7 @@ function reportRefused(refused: readonly RefusedScenarioResult[]): string {
 /** If a scenario cannot be run, the others still are, and the exit status is that of an invalid call. */
 export function testCommand({ files, format, strict = false }: TestCall, stdin: Uint8Array): CommandOutcome {
   const times = new Map<ScenarioResult, number>();
-  const tested = readDesigns(files, stdin).map((source) => testFile(source, times, strict));
+  const tested = readDesignsToTest(files, stdin).map((source) => testFile(source, times, strict));
   const report = testReport(tested.map(({ result }) => result));
   const verdicts = tested.map(({ verdict }) => verdict).filter(({ mark, passes }) => mark !== 'none' || !passes);
   const isEmpty = report.passed + report.failed === 0;

@@ -7,7 +7,8 @@ import { verdictJson, markedHeadline, type StatedVerdict } from '../../presentat
 import { jsonVersion } from '../../util/json-version';
 import { formatCount, formatNumber } from '../../util/text';
 import { asPrintout, formatJson, printedOutcome, UsageError, type CommandOutcome, type RemedyOptions } from '../call';
-import { isFolder, readDesigns } from '../io/design-folders';
+import { isFolder, readDesignsToTest } from '../io/design-folders';
+import { addNote } from '../io/notes';
 import { standardInput, standardInputName } from '../io/read';
 import { diagnosticLines } from './diagnostics';
 
@@ -99,9 +100,10 @@ function severalDesignsOutcome(
   answerOf: AnswerOf,
 ): CommandOutcome {
   if (apply !== undefined) throw new UsageError('--apply changes one design. Name its file.');
-  const names = readDesigns(files, stdin).map(({ name }) => name);
+  const names = readDesignsToTest(files, stdin).map(({ name }) => name);
   const answers = names.flatMap((file) => {
     const found = answerOf(file === standardInputName ? standardInput : file);
+    if (!found) addNote(`${file} is skipped, because it has no tiers.`);
     return found ? { ...found, file } : [];
   });
   const headline = describeFiles(answers, names.length - answers.length);

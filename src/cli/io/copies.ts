@@ -1,31 +1,36 @@
 /** Decides whether a file that a command replaces needs a copy, and where the copy goes. */
 
-import { lstatSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { lstatSync, readFileSync, statSync } from 'node:fs';
+import { generator } from '../../util/generator';
 import type { NewContent } from '../call';
 import { escapeControlsInLine } from '../output';
 
 /** The old content of a replaced file, under the name of its copy. */
 export interface Copy extends NewContent {
-  readonly like: string;
+  readonly original: string;
   /** Whether an earlier command has left this copy. */
   readonly exists: boolean;
 }
 
-/** Images and web pages are written again after each change of a design, and are not edited by hand. */
-const renderedFile = /\.(?:png|svg|html?)$/i;
+/** How a page, an SVG and a PNG file begin if the product has written them. They are written again after each change of a design. */
+const renderedFile = new RegExp(
+  `(?:<meta name="generator" content="|<svg [^>]*data-generator="|tEXtSoftware\0)${generator}`,
+);
+
+/** The mark is among so many first bytes. */
+const markedBytes = 512;
 
 /** Returns the copy that keeps the old content of a file; undefined if nothing would be lost. Throws system errors. */
 export function copyFor({ file, bytes, isEdit }: NewContent): Copy | undefined {
   if (isEdit || !statSync(file, { throwIfNoEntry: false })?.isFile()) return undefined;
-  if (renderedFile.test(realpathSync(file))) return undefined;
   const old = readFileSync(file);
-  if (old.equals(bytes) || isBlank(old)) return undefined;
-  return { ...placeOfCopy(file, old), bytes: old, like: file };
+  if (old.equals(bytes) || isBlank(old) || renderedFile.test(old.toString('latin1', 0, markedBytes))) return undefined;
+  return { ...placeOfCopy(file, old), bytes: old, original: file };
 }
 
 /** Returns the line for standard error. */
-export function describeCopy({ file, like }: Copy): string {
-  return `${escapeControlsInLine(`Replaced ${like}. Its old content is in ${file}.`)}\n`;
+export function describeCopy({ file, original }: Copy): string {
+  return `${escapeControlsInLine(`Replaced ${original}. Its old content is in ${file}.`)}\n`;
 }
 
 function isBlank(bytes: Buffer): boolean {

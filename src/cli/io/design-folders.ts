@@ -2,10 +2,14 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { blockingFindings } from '../../checks/check';
 import { describeSystemError } from '../../io/text-files';
+import { createDesignReader } from '../../model/design';
 import { hasCluster } from '../../model/includes';
 import { unique } from '../../util/arrays';
+import { formatList } from '../../util/text';
 import { UsageError } from '../call';
+import { addNote } from './notes';
 import { gatherSources, readSource, standardInput, type GatheredSources, type SourceFile } from './read';
 
 export function isFolder(name: string): boolean {
@@ -24,13 +28,20 @@ export function isDesignFile(name: string): boolean {
 /** Searches subfolders too, except hidden ones and those of npm. Links to folders are not followed. */
 function filesIn(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true })
-    .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
+    .filter(({ name }) => name !== 'node_modules' && (!name.startsWith('.') || isDesignFile(name)))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .flatMap((entry) => {
       const name = path.join(folder, entry.name);
+      if (entry.name.startsWith('.')) return skip(name, 'its name begins with a dot');
       if (entry.isDirectory()) return filesIn(name);
+      if (entry.isSymbolicLink() && isFolder(name)) return skip(name, 'it is a link to a folder');
       return isDesignFile(name) ? [name] : [];
     });
+}
+
+function skip(name: string, reason: string): readonly string[] {
+  addNote(`${name} is skipped, because ${reason}. To include it, name it.`);
+  return [];
 }
 
 /** Returns the name itself or, for a folder, the `.hacluster` files in it. Throws `UsageError` if it has none. */
@@ -61,36 +72,55 @@ export interface DesignWithIncludes extends GatheredSources {
   readonly source: SourceFile;
 }
 
+/** Checks whether a file has a cluster with nodes, and needs no name from a file that includes it. */
+function isComplete({ documents }: DesignWithIncludes): boolean {
+  if (!documents.some(hasCluster)) return false;
+  const design = createDesignReader().read(documents);
+  return design.cluster.nodes.all.length > 0 && blockingFindings(design).length === 0;
+}
+
 /**
- * Leaves out the files that another one includes, because they are read with that design. Of files that include each
- * other, the one with the `cluster` stays. The files in `names` always stay.
+ * Leaves out the files that are only a part of another design, because they are read with that. Of files that include
+ * each other, the one with the `cluster` stays. The files in `names` always stay.
  */
 export function withoutIncluded(
   all: readonly DesignWithIncludes[],
   names: readonly string[] = [],
 ): readonly DesignWithIncludes[] {
-  const designs = all.map(({ source, sources, documents }) => ({
-    source,
-    identity: identityOf(source.name),
-    files: new Set(sources.map(({ name }) => identityOf(name))),
-    hasCluster: documents[0] !== undefined && hasCluster(documents[0]),
+  const designs = all.map((design) => ({
+    design,
+    identity: identityOf(design.source.name),
+    files: new Set(design.sources.map(({ name }) => identityOf(name))),
+    hasCluster: design.documents[0] !== undefined && hasCluster(design.documents[0]),
   }));
   const byRank = designs.toSorted((a, b) => b.files.size - a.files.size || Number(b.hasCluster) - Number(a.hasCluster));
   const named = new Set(names.map((name) => path.resolve(name)));
-  const covered = new Set<string>();
-  const mainFiles = new Set<SourceFile>();
-  for (const { source, identity, files } of byRank) {
-    if (covered.has(identity) && !named.has(path.resolve(source.name))) continue;
-    mainFiles.add(source);
-    for (const file of files) covered.add(file);
+  const kept: typeof designs = [];
+  for (const candidate of byRank) {
+    const { design, identity, files } = candidate;
+    const including = kept.filter((other) => other.files.has(identity));
+    const isOwnDesign = (): boolean => including.every((other) => other.files.size > files.size) && isComplete(design);
+    if (including.length === 0 || named.has(path.resolve(design.source.name)) || isOwnDesign()) kept.push(candidate);
   }
-  return all.filter(({ source }) => mainFiles.has(source));
+  return designs.flatMap((candidate) => (kept.includes(candidate) ? candidate.design : []));
 }
 
-/** Reads the main file of each design. Throws `UsageError`. */
-export function readDesigns(names: readonly string[], stdin: Uint8Array): readonly SourceFile[] {
+/** Reads the main file of each design. `parts` are the other files. Throws `UsageError`. */
+export function readDesigns(
+  names: readonly string[],
+  stdin: Uint8Array,
+): Readonly<Record<'designs' | 'parts', readonly SourceFile[]>> {
   const sources = expandFolders(names).map((file) => readSource(file, stdin));
-  if (!names.some(isFolder)) return sources;
-  const designs = sources.map((source) => ({ source, ...gatherSources(source) }));
-  return withoutIncluded(designs, names).map(({ source }) => source);
+  if (!names.some(isFolder)) return { designs: sources, parts: [] };
+  const gathered = sources.map((source) => ({ source, ...gatherSources(source) }));
+  const designs = withoutIncluded(gathered, names).map(({ source }) => source);
+  return { designs, parts: sources.filter((source) => !designs.includes(source)) };
+}
+
+/** The same for a command that simulates. It names the files that it does not test by themselves. */
+export function readDesignsToTest(names: readonly string[], stdin: Uint8Array): readonly SourceFile[] {
+  const { designs, parts } = readDesigns(names, stdin);
+  if (parts.length > 0)
+    addNote(`Only tested as a part of another design: ${formatList(parts.map(({ name }) => name))}.`);
+  return designs;
 }

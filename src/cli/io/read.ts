@@ -29,6 +29,7 @@ import { UsageError, type NewContent } from '../call';
 import { allowedPath, isJsonFile, isReadingRestricted } from './folders';
 import { addNote } from './notes';
 import { keepOriginal } from './originals';
+import { refuseUnfinished } from './pending';
 
 /** Bytes read at a time. */
 const chunkBytes = 64 * 1024;
@@ -48,7 +49,9 @@ function readBytes(file: string, mayBePipe: boolean, maxBytes: number = fileLimi
   // A pipe that is opened in the ordinary way blocks until a program writes to it, perhaps forever.
   const handle = openSync(file, isPipe ? constants.O_RDONLY | constants.O_NONBLOCK : constants.O_RDONLY);
   try {
-    return readToEnd(handle, maxBytes, isPipe ? (steps) => waitForWriter(file, steps) : undefined);
+    const bytes = readToEnd(handle, maxBytes, isPipe ? (steps) => waitForWriter(file, steps) : undefined);
+    if (status.isFile()) refuseUnfinished(file, bytes);
+    return bytes;
   } finally {
     closeSync(handle);
   }
@@ -86,7 +89,11 @@ function readChunk(handle: number, chunk: Uint8Array): number | undefined {
 
 function waitForWriter(file: string, idle: number): void {
   if (idle > pipeWait.maxSteps) throw new UsageError(`cannot read ${file}: it is a pipe, and no program writes to it.`);
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pipeWait.step_ms);
+  pause(pipeWait.step_ms);
+}
+
+export function pause(ms: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 }
 
 /** A design file as read. */

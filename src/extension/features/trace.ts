@@ -18,6 +18,7 @@ import { revealRange } from '../shared/designs';
 import { guard, UserError } from '../shared/errors';
 import { escapeHtml } from '../shared/page-html';
 import { fileNameOfUri } from '../shared/files';
+import { warnOfUnfinishedWrite } from '../shared/save';
 import type { Feature, Services } from '../shared/services';
 import { writeWhole } from '../shared/write';
 
@@ -216,6 +217,7 @@ async function askForDesign(file: string): Promise<vscode.Uri | undefined> {
 
 /** Reads a trace. If its design is found, it is opened, so that the server can check whether it has changed. */
 async function requestTrace(server: DesignServer, uri: vscode.Uri): Promise<OpenTraceResult> {
+  await warnOfUnfinishedWrite(uri);
   const address = uri.toString();
   const first = await server.request(openTraceRequest, { uri: address });
   if (first.kind === 'damaged' || first.program === null) return first;

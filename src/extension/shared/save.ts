@@ -6,7 +6,7 @@ import { revealLine } from './designs';
 import { fileNameOfUri } from './files';
 import { showMarkdown } from './manual';
 import { columnOfPages } from './page-panel';
-import { writeWhole } from './write';
+import { describeUnfinished, writeWhole } from './write';
 
 /** Asks where to save a text that was made from a design, beside it at first, saves it and opens it. Returns the file; undefined if the user cancels. */
 export async function saveBeside(
@@ -25,6 +25,12 @@ export async function saveBeside(
   await writeWhole(vscode.workspace.fs, target, new TextEncoder().encode(text));
   await revealLine(target, 0);
   return target;
+}
+
+/** A file that was cut off can look complete. */
+export async function warnOfUnfinishedWrite(uri: vscode.Uri): Promise<void> {
+  const message = await describeUnfinished(vscode.workspace.fs, uri);
+  if (message !== undefined) void vscode.window.showWarningMessage(message);
 }
 
 const reportPanelType = 'hacluster.report';

@@ -1,12 +1,11 @@
-/** Writes a file so that a failure never leaves it half written. */
+/** Writes a file so that a failure never loses both its old and its new content. */
 
 import type * as vscode from 'vscode';
+import { describePendingWrite, pendingSuffix } from '../../io/pending-write';
+import { capitalised, paragraph } from '../../util/text';
 
 /** The required functions of VS Code's file system. */
-export type WritableFiles = Pick<vscode.FileSystem, 'stat' | 'writeFile' | 'rename' | 'delete'>;
-
-/** Bit of `vscode.FileType` for a symbolic link. */
-const symbolicLink = 64;
+export type WritableFiles = Pick<vscode.FileSystem, 'stat' | 'readFile' | 'writeFile' | 'rename' | 'delete'>;
 
 /**
  * Error codes which mean that no other file can be created in the folder: it is read-only or, in a browser, the user
@@ -14,43 +13,63 @@ const symbolicLink = 64;
  */
 const refusals: ReadonlySet<unknown> = new Set(['NoPermissions', 'FileNotFound', 'Unavailable']);
 
+const pendingCopyOf = (target: vscode.Uri): vscode.Uri => target.with({ path: target.path + pendingSuffix });
+
+const nameOf = ({ path }: vscode.Uri): string => path.slice(path.lastIndexOf('/') + 1);
+
+/** Says that a write has left its copy beside a file; undefined if none has. */
+export async function describeUnfinished(files: WritableFiles, target: vscode.Uri): Promise<string | undefined> {
+  const copy = pendingCopyOf(target);
+  return (await exists(files, copy)) ? capitalised(describePendingWrite(nameOf(target), nameOf(copy))) : undefined;
+}
+
 /**
- * Writes a file either completely or not at all. VS Code empties a file before it writes, which would destroy it if the
- * disk is full. The content is therefore written to a new file first, which then replaces the old one. Symbolic links
- * are written directly, because they would be replaced.
+ * VS Code empties a file before it writes, so the new content is first written beside it. That copy is not renamed over
+ * an existing file: VS Code would delete the file first, and its access list would be lost.
  */
 export async function writeWhole(files: WritableFiles, target: vscode.Uri, bytes: Uint8Array): Promise<void> {
-  const type = await typeOf(files, target);
-  if (type !== undefined && (type & symbolicLink) !== 0) {
-    await files.writeFile(target, bytes);
-    return;
-  }
-  const folder = target.path.slice(0, target.path.lastIndexOf('/') + 1);
-  const beside = target.with({ path: `${folder}.hacluster-${Math.random().toString(36).slice(2)}.tmp` });
+  const unfinished = await describeUnfinished(files, target);
+  if (unfinished !== undefined) throw new Error(unfinished);
+  const first = (await exists(files, target)) ? pendingCopyOf(target) : target;
+  if (!(await createWhole(files, first, bytes))) return files.writeFile(target, bytes);
+  if (first === target) return;
+  const old = await contentOf(files, target);
   try {
-    await files.writeFile(beside, bytes);
-    await files.rename(beside, target, { overwrite: true });
+    await files.writeFile(target, bytes);
   } catch (error) {
-    await remove(files, beside);
-    if (!(error instanceof Error && 'code' in error && refusals.has(error.code))) throw error;
-    await files.writeFile(target, bytes);
+    if ((await contentOf(files, target)) === old) await files.delete(first);
+    const reason = error instanceof Error ? `${error.message.replace(/\.$/, '')}.` : undefined;
+    throw new Error(paragraph(reason, await describeUnfinished(files, target)), { cause: error });
+  }
+  await files.delete(first);
+}
+
+/** Creates a file either completely or not at all. Returns false if its folder takes no other file. */
+async function createWhole(files: WritableFiles, uri: vscode.Uri, bytes: Uint8Array): Promise<boolean> {
+  const folder = uri.path.slice(0, uri.path.lastIndexOf('/') + 1);
+  const temporary = uri.with({ path: `${folder}.hacluster-${Math.random().toString(36).slice(2)}.tmp` });
+  try {
+    await files.writeFile(temporary, bytes);
+    await files.rename(temporary, uri);
+    return true;
+  } catch (error) {
+    if (await exists(files, temporary)) await files.delete(temporary);
+    if (error instanceof Error && 'code' in error && refusals.has(error.code)) return false;
+    throw error;
   }
 }
 
-/** Returns the type of a file; undefined if it does not exist. */
-async function typeOf(files: WritableFiles, uri: vscode.Uri): Promise<vscode.FileType | undefined> {
-  try {
-    return (await files.stat(uri)).type;
-  } catch {
-    return undefined;
-  }
+/** Returns a text that is equal for equal bytes; undefined while another program locks the file. */
+function contentOf(files: WritableFiles, uri: vscode.Uri): Thenable<string | undefined> {
+  return files.readFile(uri).then(
+    (bytes) => new TextDecoder('latin1').decode(bytes),
+    () => undefined,
+  );
 }
 
-/** Removes a partly written file, if it exists. */
-async function remove(files: WritableFiles, uri: vscode.Uri): Promise<void> {
-  try {
-    await files.delete(uri);
-  } catch {
-    // The file does not exist, because nothing could be written.
-  }
+function exists(files: WritableFiles, uri: vscode.Uri): Thenable<boolean> {
+  return files.stat(uri).then(
+    () => true,
+    () => false,
+  );
 }

@@ -36,7 +36,7 @@ export function withoutExcluded<T>(
     const found = patterns.filter((pattern) => matches(name, pattern));
     for (const pattern of found) unused.delete(pattern);
     if (found.length > 0)
-      report.collect('left_out', name, (names) => `Left out as you asked: ${names}.`, {
+      report.leaveOutRow(name, (names) => `Left out as you asked: ${names}.`, {
         leftOut: (names) => `${names} (on request)`,
       });
     else if (platformMachine.test(name))

@@ -2,7 +2,7 @@
 import { bytesPerMb, formatMemory, recommendedReserve } from '../../model/memory';
 import { usualPerCore } from '../../model/processors';
 import { groupBy, sumBy } from '../../util/arrays';
-import { countOf } from '../../util/text';
+import { countOf, formatSome } from '../../util/text';
 import type { Version } from '../../language/schema/version';
 import type { Draft } from './draft';
 import { withoutDanglingReferences } from './cluster/cluster';
@@ -38,6 +38,9 @@ export interface NewClusterOptions {
   /** Only for an inventory: a Hyper-V cluster keeps its storage. */
   readonly storage?: NewStorageKind | undefined;
 }
+
+/** The most nodes that a cluster can have. */
+const maxNamedHosts = 64;
 
 /** Kinds of blocks that describe the old hosts. */
 const old: ReadonlySet<string> = new Set(['node', 'site', 'rack']);
@@ -126,7 +129,8 @@ export function withNewHosts(
     notes: hosts.memory === undefined ? ['memory: not stated (--host-memory)'] : [],
   }));
   const kept = drafts.filter(({ keyword }) => !old.has(keyword)).map(asPlanned);
-  const replaced = drafts.filter(({ keyword }) => keyword === 'node').length;
+  const oldNames = drafts.flatMap(({ keyword, label = '' }) => (keyword === 'node' ? label : []));
+  const replaced = oldNames.length;
   const known = replaced > 0 ? kept : [...kept, ...nodes];
   const [cluster, ...others] = withoutDanglingReferences(known, () => undefined).filter(
     ({ keyword }) => keyword !== 'node',
@@ -135,7 +139,7 @@ export function withNewHosts(
     report.add(
       'left_out',
       'nodes',
-      `${countOf(replaced, 'host')} of the input ${replaced === 1 ? 'is' : 'are'} replaced by ${countOf(count, 'new node')}. Owners of roles are left out, because the virtual machines are placed again.`,
+      `${countOf(replaced, 'host')} of the input ${replaced === 1 ? 'is' : 'are'} replaced by ${countOf(count, 'new node')}: ${formatSome(oldNames, maxNamedHosts)}. Owners of roles are left out, because the virtual machines are placed again.`,
     );
   if (hosts.memory === undefined)
     report.add('missing', 'nodes', 'The memory of the new nodes is missing.', {

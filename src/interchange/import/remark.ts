@@ -40,9 +40,11 @@ export class ImportError extends Error {
 export class DiskCommasError extends ImportError {}
 
 /** Names that are written out in one remark. */
-const maxNames = 5;
+export const maxNames = { usual: 5, ofRows: 200 } as const;
 
 interface CollectOptions extends RemarkDetails {
+  /** The subjects are rows that are not in the design, so this is the only place that names them. */
+  readonly namesRows?: true;
   /** Words for a comment `# assumed:` in the design, so that its report says this, too. */
   readonly toConfirm?: ((subjects: string) => string) | undefined;
   /** Words for a comment `# left out:`, which the report of the design lists. */
@@ -55,9 +57,9 @@ interface Collected extends CollectOptions {
   readonly sentence: (subjects: string) => string;
 }
 
-function formatSubjects(subjects: readonly string[]): string {
-  const rest = subjects.length - maxNames;
-  return formatList(rest > 1 ? [...subjects.slice(0, maxNames), countOf(rest, 'other')] : subjects);
+function formatSubjects(subjects: readonly string[], max: number = maxNames.usual): string {
+  const rest = subjects.length - max;
+  return formatList(rest > 1 ? [...subjects.slice(0, max), countOf(rest, 'other')] : subjects);
 }
 
 /** The import report while it is written. */
@@ -80,6 +82,11 @@ export class ImportReport {
     const entry: Collected = { ...details, kind, subjects: [subject], sentence };
     this.#collected.set(key, entry);
     this.#entries.push(entry);
+  }
+
+  /** Names a row that is not in the design. */
+  leaveOutRow(name: string, sentence: Collected['sentence'], details?: CollectOptions): void {
+    this.collect('left_out', name, sentence, { ...details, namesRows: true });
   }
 
   /** Drops the remarks about a subject that a later step has settled. */
@@ -108,9 +115,10 @@ export class ImportReport {
   }
 
   remarks(): readonly Remark[] {
-    return this.#entries.map(({ kind, subjects, sentence, option, firstName = subjects[0], isUnmatched }) => {
+    return this.#entries.map((entry) => {
+      const { kind, subjects, sentence, option, firstName = subjects[0], isUnmatched, namesRows } = entry;
       const subject = formatSubjects(subjects);
-      const withoutOption = plainText(sentence(subject));
+      const withoutOption = plainText(sentence(namesRows ? formatSubjects(subjects, maxNames.ofRows) : subject));
       return {
         kind,
         subject: plainText(subject),

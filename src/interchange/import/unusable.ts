@@ -45,8 +45,7 @@ export function withoutUnusable<T>(
   if (usable.length === 0) return rows;
   for (const { name, flaw } of rows.map(judge))
     if (flaw)
-      report.collect(
-        'left_out',
+      report.leaveOutRow(
         name,
         (names) => `${what} that are left out because ${reasons[flaw]}: ${names}. To count one, correct its row.`,
         { toConfirm: (names) => `leaving out ${names} (${flaw === 'noMemory' ? 'no memory' : `impossible ${flaw}`})` },

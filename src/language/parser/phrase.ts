@@ -1,6 +1,7 @@
 /** Reads a value of several words without quotation marks, so that no word of it is taken for an attribute or a block. */
 
 import { fileExtension } from '../lexer-recovery';
+import { isDocumentation } from '../schema/description';
 import { isBlockName, mayContain } from '../schema/schema';
 import { knownUnit } from '../schema/units';
 import { coveringSpan, type Span } from '../span';
@@ -9,7 +10,7 @@ import { writeString, type Token } from '../tokens';
 import type { Value } from '../tree';
 import { isSign, isWord, onSameLine, type Cursor } from './cursor';
 import { belongsIn } from './header';
-import { beginsRespelledItem } from './spelling';
+import { beginsRespelledItem, respelledAttribute } from './spelling';
 import { isOperator, numberOfToken } from './values';
 
 type Phrase = Extract<Value, { kind: 'name' | 'string' }>;
@@ -111,20 +112,21 @@ function continuesText(cursor: Cursor, parent: string | undefined, at: number, i
 /** Checks whether `name =` follows at a distance, with nothing but one space to set it apart. */
 function isSettingAfterSpace(cursor: Cursor, parent: string | undefined, at: number): boolean {
   const sign = cursor.peek(at + 1);
-  return followsOneSpace(cursor, at) && belongsIn(parent, cursor.peek(at).text) && onSameLine(sign) && isSign(sign);
+  const isStandard = belongsIn(parent, cursor.peek(at).text) && onSameLine(sign) && isSign(sign);
+  return followsOneSpace(cursor, at) && (isStandard || respelledAttribute(cursor, parent, at) !== undefined);
 }
 
-/** Reports the description in `span`, which the setting at the cursor can belong to. The fix makes no setting of any word. */
-function reportSettingAfterText(cursor: Cursor, span: Span): void {
+/** Reports the text in `span`, which the setting at the cursor can belong to. The fix makes no setting of any word. */
+function reportSettingAfterText(cursor: Cursor, span: Span, name: string): void {
   let last = 1;
   while (isWordOfText(cursor, last + 1)) last += 1;
   const whole = { start: span.start, end: cursor.peek(last).end };
   const rest = cursor.text.slice(cursor.peek().start, whole.end);
   const newText = writeString(cursor.text.slice(whole.start, whole.end));
-  const fix = { title: `Make '${rest}' a part of the description`, span: whole, newText, isGuess: true };
+  const fix = { title: `Make '${rest}' a part of the ${name}`, span: whole, newText, isGuess: true };
   const text = cursor.text.slice(span.start, span.end);
   cursor.report(
-    `'${rest}' can be a setting, or belong to the description. For a setting, put '${text}' in quotation marks.`,
+    `'${rest}' can be a setting, or belong to the ${name}. For a setting, put '${text}' in quotation marks.`,
     span,
     fix,
   );
@@ -135,9 +137,17 @@ function isWordOfText(cursor: Cursor, at: number): boolean {
   return isPlainWord(cursor, token) && token.start <= cursor.peek(at - 1).end + 1 && !isSign(cursor.peek(at + 1));
 }
 
+/** The value of an unknown attribute is free text, unless it is a quantity, a list or an expression. */
+function beginsWords(cursor: Cursor): boolean {
+  const second = cursor.peek(1);
+  const isOperated = isOperator(second, 'and') || isOperator(second, 'or');
+  const isQuantity = cursor.peek().kind === 'number' && !isWordOfText(cursor, 2);
+  return isWordOfText(cursor, 1) && !isOperated && !isQuantity;
+}
+
 /**
  * Reads `lab system, state off` as one text, so that no fix removes its comma or makes a setting of its words. The same
- * goes for a description that contains a setting, or runs into one. Undefined for any other value, and for a list of single words.
+ * goes for free text that contains a setting, or runs into one. Undefined for any other value, and for a list of single words.
  */
 export function parseAmbiguousText(
   cursor: Cursor,
@@ -145,28 +155,29 @@ export function parseAmbiguousText(
   name: string,
   type: string | undefined,
 ): Phrase | undefined {
-  if ((type !== 'string' && type !== 'strings' && type !== 'path') || !isPlainWord(cursor, cursor.peek()))
-    return undefined;
-  const isDescription = name === 'description';
+  if (!isPlainWord(cursor, cursor.peek())) return undefined;
+  const isFreeText = type === undefined ? beginsWords(cursor) : isDocumentation(name);
+  if (!isFreeText && type !== 'string' && type !== 'strings' && type !== 'path') return undefined;
   let count = 1;
-  while (continuesText(cursor, parent, count, isDescription)) count += 1;
+  while (continuesText(cursor, parent, count, isFreeText)) count += 1;
   while (cursor.peek(count - 1).kind === ',') count -= 1;
   const tokens = Array.from({ length: count }, (_, at) => cursor.peek(at));
   const span = { start: cursor.peek().start, end: cursor.peek(count - 1).end };
   const text = cursor.text.slice(span.start, span.end);
-  const mayBeginSetting = (at: number): boolean => isDescription || tokens[at - 1]?.kind === ',';
+  const mayBeginSetting = (at: number): boolean => isFreeText || tokens[at - 1]?.kind === ',';
   const setting = tokens
     .slice(0, -1)
     .find((token, at) => at > 0 && mayBeginSetting(at) && belongsIn(parent, token.text));
   const hasCommaAndWords = tokens.some(({ kind }) => kind === ',') && /[^,] [^,]/.test(text);
-  const mayContinue = isDescription && count > 1 && isSettingAfterSpace(cursor, parent, count);
-  if (!setting && !hasCommaAndWords && !mayContinue) return undefined;
+  const isSentence = isFreeText || (type === 'string' && isProse(tokens));
+  const mayContinue = isSentence && count > 1 && isSettingAfterSpace(cursor, parent, count);
+  if (!setting && !mayContinue && (!hasCommaAndWords || type === undefined)) return undefined;
   cursor.skip(count);
   cursor.replaceReports(span);
   // A list of texts is reported when it is converted, with both meanings.
   if (type === 'strings') return { kind: 'string', span, text };
   if (mayContinue) {
-    reportSettingAfterText(cursor, span);
+    reportSettingAfterText(cursor, span, name);
     return { kind: 'string', span, text };
   }
   const advice = setting ? ` If ${setting.text} begins a setting, write '=' after it.` : '';

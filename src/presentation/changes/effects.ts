@@ -79,7 +79,7 @@ export function describeChangeEffect(cluster: Cluster, effect: WorseEffect | Not
       );
     case 'looser_target':
       return effectLine(
-        `the ${formatTarget(effect.scope, effect.target)} of ${formatHolders(effect.services, maxNames)} is relaxed to ${formatDuration(effect.after_ms)}.`,
+        `the ${formatTarget(effect.scope, effect.target)} of ${formatHolders(effect.services, maxNames)} is ${effect.after_ms < Infinity ? `relaxed to ${formatDuration(effect.after_ms)}` : 'no longer judged'}.`,
         `Before, it was ${formatDuration(effect.before_ms)}.`,
       );
     case 'expectation': {

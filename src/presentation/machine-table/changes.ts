@@ -17,6 +17,7 @@ import { nameIn } from '../../interchange/import/inventory/targets';
 import type { Edit } from '../../language/declaration';
 import { blocks } from '../../language/schema/schema';
 import type { Design } from '../../model/design';
+import { withColumnUnits } from './column-units';
 import {
   machineColumnsOf,
   machineRowsOf,
@@ -284,9 +285,14 @@ function rowRefusal({ cluster }: Design, changes: readonly RowChange[]): TableRe
 /** Makes the edits for all cells, or returns the first cell that cannot be changed. Cells that keep their value cause no edit. */
 export function changeCells(
   draft: DesignDraft,
-  changes: readonly RowChange[],
+  asTyped: readonly RowChange[],
   rename?: Rename,
 ): TableRefusal | undefined {
+  const heads = machineColumnsOf(draft.design.cluster).map(({ head }) => head);
+  const changes = withColumnUnits(
+    asTyped,
+    heads.flatMap(({ key, kind }) => (kind === 'size' ? key : [])),
+  );
   const added = rowRefusal(draft.design, changes) ?? addMachines(draft.design, changes);
   if ('refused' in added) return added;
   draft.apply(added.edits);

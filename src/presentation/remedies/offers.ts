@@ -22,6 +22,7 @@ import { distinct } from '../../util/arrays';
 import { formatNumber, formatSome, paragraph } from '../../util/text';
 import { describeGap } from '../assumptions';
 import type { MarkedAnswer } from '../printout';
+import type { JudgedHeadline } from '../stated-verdict';
 import { describeGain } from './gain';
 import { describeSideEffects } from './side-effects';
 
@@ -37,7 +38,7 @@ export interface UncheckedOffer extends RemedyOffer {
 
 export type OfferSearch = RemedySearch<UncheckedOffer>;
 
-export interface RemedyHeadline extends MarkedAnswer {
+export interface RemedyHeadline extends JudgedHeadline {
   /** What has improved, if the headline does not show it. */
   readonly gain?: string;
   readonly cellGain?: RemedyView['cellGain'];
@@ -83,7 +84,7 @@ function uncheckedView<Answer>(
     remedy.price,
     describeOutsideSteps(today.design.cluster, design.cluster),
   );
-  return { title: remedy.title, then: '', mark: 'none', remark, passes: passes(answer), state: 'unchecked' };
+  return { title: remedy.title, then: '', mark: 'none', remark, passes: false, state: 'unchecked' };
 }
 
 /** Yields the remedies of an answer one after another. */
@@ -97,13 +98,16 @@ export function* offerRemedies<Answer>(
 
   function* check(found: TriedChange<Answer>, { view, files }: RemedyOffer): Work<RemedyOffer> {
     const effects = yield* findSideEffects(today.design, found.design);
-    const { mark, text, gain: hiddenGain, cellGain } = yield* headlineOf(found);
-    if (view.passes === trial.passes(today.answer)) todaysHeadline ??= yield* headlineOf(today);
+    const { mark, passes, text, gain: hiddenGain, cellGain } = yield* headlineOf(found);
+    if (trial.passes(found.answer) === trial.passes(today.answer)) todaysHeadline ??= yield* headlineOf(today);
     const [change] = changedProblems(trial.problemsOf(today.answer), trial.problemsOf(found.answer));
     const gain = text === todaysHeadline?.text && change ? describeGain(change) : hiddenGain;
     const sideEffects = describeSideEffects(found.design.cluster, effects);
     const state = effects.some((effect) => demotesRemedy(effect, found.remedy)) ? 'harmful' : 'checked';
-    return { view: { ...view, then: text, mark, gain, sideEffects, state, ...(cellGain && { cellGain }) }, files };
+    return {
+      view: { ...view, then: text, mark, passes, gain, sideEffects, state, ...(cellGain && { cellGain }) },
+      files,
+    };
   }
 
   for (const { found, ...progress } of findRemedies(today, trial)) {

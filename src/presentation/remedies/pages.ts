@@ -17,21 +17,20 @@ import type { RemedyQuestion } from '../../protocol/remedies';
 import { analyzeDesign, questionsOfDesign, verdictOfDesign } from '../grid/page';
 import { maintenanceRequestOf } from '../maintenance/choices';
 import { maintenanceVerdict } from '../maintenance/plan';
-import type { MarkedAnswer } from '../printout';
 import { questionViews } from '../questions/view';
-import { markedHeadline } from '../stated-verdict';
+import { type JudgedHeadline, markedHeadline } from '../stated-verdict';
 import { factQuestions } from '../targets/offers';
 import { verdictOnTargets } from '../targets/verdict';
 import { describeCellGain } from './cell-gain';
 import { calculateAndOfferRemedies, type HeadlineOf, type OfferSearch } from './offers';
 
-export function* targetsHeadline({ design, answer }: AnsweredDesign<TargetsVerdict>): Work<MarkedAnswer> {
+export function* targetsHeadline({ design, answer }: AnsweredDesign<TargetsVerdict>): Work<JudgedHeadline> {
   const { cluster } = design;
   const questions = questionViews(cluster, yield* targetQuestions(new FailureSimulator(cluster), answer));
   return markedHeadline(verdictOnTargets(cluster, answer, [...questions, ...factQuestions(cluster, answer)]));
 }
 
-function* failuresHeadline({ design }: AnsweredDesign<unknown>): Work<MarkedAnswer> {
+function* failuresHeadline({ design }: AnsweredDesign<unknown>): Work<JudgedHeadline> {
   const analyzed = yield* analyzeDesign(design);
   return markedHeadline(verdictOfDesign(analyzed, yield* questionsOfDesign(analyzed)));
 }

@@ -22,8 +22,8 @@ function* headlineOf({ answer: { cluster, run } }: AnsweredDesign<SimulatedRun>)
   const recovery = yield* mapProgress(findRecoveryInSlices(cluster, run), () => ({ done: 0, total: 1 }));
   const questions = yield* scenarioQuestionViews(cluster, run);
   const verdict = { ...describeResult(cluster, run, recovery), ...verdictForRun(cluster, run, questions) };
-  const { mark, text } = markedHeadline(verdict);
-  const counted = { mark, text: paragraph(text, describeExcessOfHeadline(cluster, run)) };
+  const { mark, passes, text } = markedHeadline(verdict);
+  const counted = { mark, passes, text: paragraph(text, describeExcessOfHeadline(cluster, run)) };
   // Without an outage, the headline of an untested run does not show that the change has helped.
   const { affected, concerns, staysDown } = runResult(cluster, run);
   const hidesGain = affected.length === 0 && !staysDown && concerns[0] === 'untested';

@@ -3,6 +3,7 @@ import { element as h, escapeXml, toSvgText, type Tree } from '../../diagram/pai
 import { plainMarkdown as plain } from '../../model/markdown';
 import type { Instruction } from '../../protocol/result';
 import { unique, present } from '../../util/arrays';
+import { generator } from '../../util/generator';
 import { reportLimits } from '../../util/limits';
 import { capitalised, formatNumber } from '../../util/text';
 import type { ReportDocument, ReportSection, ReportTable } from './document';
@@ -193,6 +194,7 @@ export function htmlReport(
     '<html lang="en">',
     '<head>',
     '<meta charset="utf-8">',
+    `<meta name="generator" content="${generator}">`,
     '<meta name="viewport" content="width=device-width">',
     `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'${scriptPolicy}">`,
     `<title>${escapeXml(name)}: ${kind}</title>`,

@@ -3,20 +3,17 @@
 import type { Copy } from '../../model/copies';
 import { formatDuration } from '../../model/duration';
 import type { Tier } from '../../model/elements';
-import { targetsOf, type Scope } from '../../model/tiers';
+import { statesDisasterTarget, targetsOf, type Scope } from '../../model/tiers';
 
 /** For example `RTO 15 min, RPO 0 s`, and the targets for a disaster if they differ. */
 export function describeTier(tier: Tier): readonly string[] {
-  const { rto, disaster_rto, disaster_rpo } = tier.values;
+  const { rto } = tier.values;
   const describe = (scope: Scope): string => {
     const { rto_ms, rpo_ms } = targetsOf(tier, scope);
     return `RTO ${formatDuration(rto_ms)}, RPO ${formatDuration(rpo_ms)}`;
   };
   if (rto === undefined) return [];
-  return [
-    describe('component'),
-    ...((disaster_rto ?? disaster_rpo) === undefined ? [] : [`in a disaster ${describe('disaster')}`]),
-  ];
+  return [describe('component'), ...(statesDisasterTarget(tier) ? [`in a disaster ${describe('disaster')}`] : [])];
 }
 
 /** For example `to NAS every 12 h`. */

@@ -19,7 +19,7 @@ import { copiesOf } from '../../model/copies';
 import { formatDuration, formatRoundedUp } from '../../model/duration';
 import type { VirtualMachine } from '../../model/elements';
 import { formatMemory, bytesPerMb } from '../../model/memory';
-import { reactionTimeOf, type TierHolder } from '../../model/tiers';
+import { hasTargets, reactionTimeOf, type TierHolder } from '../../model/tiers';
 import { hasDevices } from '../../model/ties';
 import type { Assumption } from '../../protocol/assumptions';
 import { distinct, groupBy, present } from '../../util/arrays';
@@ -90,6 +90,12 @@ function describeInheritedTargets({ results }: TargetsVerdict): readonly string[
     );
     return `${subject} no ${unstated}, so a disaster is held to the same ${formatList(targets.map((target) => target.toUpperCase()))} as a failed node.`;
   });
+}
+
+function describeWithoutDisasterTargets({ results }: TargetsVerdict): string {
+  const tiers = distinct(results.map(({ tier }) => tier)).filter((tier) => !hasTargets(tier, 'disaster'));
+  const names = formatSome(tiers.map(({ name }) => name));
+  return tiers.length > 0 ? `The targets of ${names} are made up, so disasters are not judged. Enter your own.` : '';
 }
 
 function describeNotCounted({ notCounted }: TargetsVerdict): string {
@@ -187,6 +193,7 @@ function describeTargets(cluster: Cluster, simulated: TargetsVerdict): DesignWor
       describeGrowth(found),
       describeOutgrown(found),
       unjudged.length > 0 && `Without a tier, and not judged: ${formatHolders(unjudged)}.`,
+      describeWithoutDisasterTargets(found),
       describeNotCounted(found),
     ),
     saidDoubts: status === 'unknown' ? ['not_tested'] : [],

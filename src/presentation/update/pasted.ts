@@ -2,9 +2,8 @@
 
 import { volumeFinder } from '../../checks/edits/move-to-volume';
 import { nodeKey } from '../../interchange/import/cluster/records';
-import { powerStateWords, relevantColumn, type InventoryUnit } from '../../interchange/import/inventory/columns';
+import { powerStateWords, relevantColumn } from '../../interchange/import/inventory/columns';
 import { columnsWithNames } from '../../interchange/import/inventory/named-columns';
-import { wholeNumberIn } from '../../interchange/import/inventory/numbers';
 import { tableOf, type Column } from '../../interchange/import/inventory/sheets';
 import { nameIn } from '../../interchange/import/inventory/targets';
 import type { Design } from '../../model/design';
@@ -14,6 +13,7 @@ import { distinct, sumBy } from '../../util/arrays';
 import { columnKey } from '../../util/spreadsheet';
 import { formatList, formatSome } from '../../util/text';
 import { stateIn } from '../machine-table/changes';
+import { unitOfColumn, withUnit } from '../machine-table/column-units';
 import { machineColumnsOf, roundedMb } from '../machine-table/columns';
 import { bytesOfCell } from './difference';
 import { designedNames } from './matching';
@@ -33,13 +33,6 @@ const keysOfFields = {
 const maxNamedColumns = 12;
 
 const cellOf = ({ otherCells }: ListedMachine, { title }: Column): string => otherCells?.[title] ?? '';
-
-/** Gives a plain number the unit of its title. */
-function withUnit(text: string, unit: InventoryUnit | undefined): string {
-  if (unit === undefined || !/\d\s*$/.test(text)) return text;
-  const bytes = unit === 'bytes' ? wholeNumberIn(text) : NaN;
-  return Number.isNaN(bytes) ? `${text} ${unit}` : `${roundedMb(bytes)} MB`;
-}
 
 /** Gives each column of the table at most one of the sheet. */
 class ColumnMatches {
@@ -149,9 +142,20 @@ export function withOtherColumns(design: Design, list: MachineList): MachineList
     const column = matches.byKey.get(key);
     return column && readOnly === undefined ? { key, column } : [];
   });
+  const sizeColumns = [
+    ...heads.flatMap(({ key, kind }) => (kind === 'size' ? { key, column: matches.byKey.get(key) } : [])),
+    ...diskColumns.map((column) => ({ key: 'storage', column })),
+  ];
+  const unitOf = (key: string, column: Column): Column['unit'] =>
+    column.unit ??
+    unitOfColumn(
+      key,
+      machines.map((machine) => cellOf(machine, column)),
+    );
+  const units = new Map(sizeColumns.map(({ key, column }) => [column, column && unitOf(key, column)]));
   const read = (row: ListedMachine): ListedMachine => {
     const { otherCells: _, ...machine } = row;
-    const textOf = (column: Column): string => withUnit(cellOf(row, column), column.unit);
+    const textOf = (column: Column): string => withUnit(cellOf(row, column), units.get(column));
     const texts = Object.fromEntries(editable.map(({ key, column }) => [key, textOf(column)]));
     const sizes = diskColumns.flatMap((column) => nameIn(textOf(column))).filter((size) => !/^0+(?: |$)/.test(size));
     const storage = diskColumns.length > 0 && { storage: '' };

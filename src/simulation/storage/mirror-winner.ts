@@ -3,6 +3,7 @@ import { hasOneWinner, isPreferredArrayUnknown } from '../../model/mirrors';
 import { quorumSetup } from '../../model/quorum';
 import {
   areArraysInContact,
+  canNodesAgree,
   isArrayRunning,
   nodeOfArray,
   partnerOf,
@@ -66,10 +67,11 @@ function winnerOfSplit(engine: Engine, run: MirrorRun): ArrayRun | undefined {
   return candidates[0];
 }
 
-/** Who serves, and whether both arrays could have. */
+/** Who serves, and whether both arrays could have. With some vendors, both go on if there is no arbiter: they `mayDiverge`. */
 export interface MirrorDecision {
   readonly serving: readonly ArrayRun[];
   readonly isSplit: boolean;
+  readonly mayDiverge?: boolean;
 }
 
 export function decideMirror(engine: Engine, run: MirrorRun): MirrorDecision {
@@ -77,7 +79,11 @@ export function decideMirror(engine: Engine, run: MirrorRun): MirrorDecision {
   if (areArraysInContact(engine, run)) return { serving: current, isSplit: false };
   const able = current.filter((array) => mayServeAlone(engine, run, array));
   const winner = able.length > 1 ? winnerOfSplit(engine, run) : able[0];
-  return { serving: winner ? [winner] : [], isSplit: able.length > 1 };
+  const mayDiverge =
+    run.mirror.arbiter === 'none' &&
+    current.filter(({ isServing }) => isServing).length > 1 &&
+    !canNodesAgree(engine, run);
+  return { serving: winner ? [winner] : [], isSplit: able.length > 1, mayDiverge };
 }
 
 /** Checks whether an array or its node was shut down, so that it could hand over first. */

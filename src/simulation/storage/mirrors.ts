@@ -3,7 +3,7 @@ import { formatDuration } from '../../model/duration';
 import { describeArray, hasOneWinner } from '../../model/mirrors';
 import { subjectOf, type ArrayState, type TraceDetails } from '../../run/trace';
 import { capitalised } from '../../util/text';
-import { areArraysInContact, canNodesAgree, isArrayRunning, partnerOf, stateOfArray } from '../questions/mirrors';
+import { areArraysInContact, isArrayRunning, partnerOf, stateOfArray } from '../questions/mirrors';
 import { hasStorageFailed } from '../questions/storage';
 import { ruleDetails } from '../rules';
 import { record, recordRefusal, recordState, type Engine } from '../state/engine';
@@ -64,20 +64,25 @@ function endTakeover(run: MirrorRun): void {
 }
 
 /** Holds I/O while one array takes over. The nodes keep their paths, so the wait never times out. */
-function takeOver(engine: Engine, run: MirrorRun, winner: ArrayRun, isSplit: boolean, cause: number): number {
+function takeOver(
+  engine: Engine,
+  run: MirrorRun,
+  winner: ArrayRun,
+  { isSplit, mayDiverge }: MirrorDecision,
+  cause: number,
+): number {
   const { storage } = run.mirror;
   const duration_ms = storage.values.takeover_time;
   const isRace = isSplit && hasOneWinner(run.mirror);
-  const bothServe = isSplit && !isRace && !canNodesAgree(engine, run);
-  const text = bothServe
-    ? `Both arrays of ${storage.name} serve without reaching each other, so data may be lost`
+  const text = mayDiverge
+    ? `Both arrays of ${storage.name} may serve without reaching each other, so data may be lost`
     : `${nameOf(winner)} takes over: I/O waits for ${formatDuration(duration_ms)}`;
   const rule = isRace ? 'mirror-race' : 'mirror-access';
   const details = {
     ...ruleDetails[rule],
     duration_ms,
     target: winner.array.name,
-    ...(bothServe && { may_lose_data: true }),
+    ...(mayDiverge && { may_lose_data: true }),
   };
   const event = recordMirror(engine, run, 'takeover', cause, text, details);
   endTakeover(run);
@@ -128,7 +133,8 @@ function followArrays(engine: Engine, run: MirrorRun, cause: number): void {
   recordMirror(engine, run, 'waits_for_failover', cause, text, details);
 }
 
-function applyDecision(engine: Engine, run: MirrorRun, { serving, isSplit }: MirrorDecision, cause: number): void {
+function applyDecision(engine: Engine, run: MirrorRun, decision: MirrorDecision, cause: number): void {
+  const { serving } = decision;
   const [winner, second] = serving;
   const isTakeover = winner !== undefined && !second && partnerOf(run, winner).isServing;
   for (const array of run.arrays) {
@@ -139,7 +145,7 @@ function applyDecision(engine: Engine, run: MirrorRun, { serving, isSplit }: Mir
   const event = recordArrays(engine, run, cause);
   if (event !== cause) run.lastEvent = event;
   followArrays(engine, run, event);
-  const last = isTakeover ? takeOver(engine, run, winner, isSplit, event) : event;
+  const last = isTakeover ? takeOver(engine, run, winner, decision, event) : event;
   engine.consequences.arraysChanged(engine, last, event !== cause);
 }
 

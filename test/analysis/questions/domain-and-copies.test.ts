@@ -87,7 +87,7 @@ it('a virtual machine that names no files may be the domain controller, and be l
   const text = design(
     'node A  node B  node C',
     `storage Other { kind = sas }  disk Second { storage = Other  shared_volume = true  volume "C:/ClusterStorage/W" }
-    tier T { rto = 1h  disaster_rto = 1h }  group Agent { tier = T  generic_service Service }
+    tier T { rto = 1h }  group Agent { tier = T  generic_service Service }
     group V { virtual_machine V { memory = 4GB } }`,
   );
   const { met, ofTargets } = answersOf(clusterOf(text));

@@ -51,5 +51,6 @@ server Standby { memory = 64GB }\nreplication ToStandby { destination = Standby 
     'Add Files to Nightly, and add ERP to ToStandby',
   ],
 ])('the first remedy of missed targets, with %s', (_, parts, title) => {
-  expect(remediesOfTargets(design(parts))[0]).toMatchObject({ title, passes: true });
+  const [first] = remediesOfTargets(design(parts));
+  expect([first?.title, first?.mark === 'red']).toEqual([title, false]);
 });

@@ -166,11 +166,6 @@ describe('what is in the wrong block', () => {
         { more: spare },
       ],
       [
-        'witness in a storage',
-        { cluster: withoutWitness, storage: `storage SAN { kind = iscsi  witness = ${share} }`, more: spare },
-        { more: spare },
-      ],
-      [
         'witness beside its quorum block',
         {
           cluster: `cluster Office {\n  witness = ${share}\n  quorum {\n    model = node_and_file_share_majority\n  }\n}`,

@@ -48,6 +48,12 @@ describe('text with two meanings', () => {
     [vm('iso = E:\\Windows 2019, German.iso'), 'contains spaces', '"E:\\Windows 2019, German.iso"', '"E:'],
     [vm('description = never leave in state off'), 'begins a setting', '"never leave in state off"', '"never'],
     [vm('description = do not set state = off'), 'belong to the description', '"do not set state = off"', '"do'],
+    [vm('comment = do not set state = off'), 'belong to the comment', '"do not set state = off"', '"do'],
+    [vm('Contact = Ask Ops state = off'), 'belong to the Contact', '"Ask Ops state = off"', '"Ask'],
+    ['site East\nstorage S { preferred_site = East }', 'no attribute', 'cluster C {', 'storage S {'],
+    ['storage S { witness = "account" }', 'no attribute', 'quorum { witness', 'storage S {'],
+    [vm('guest_os = Windows 2019 with memory = 4GB'), 'belong to the guest_os', '"Windows 2019 with memory', '"Win'],
+    [vm('note = it once had memory = 16GB'), 'belong to the note', '"it once had memory = 16GB"', '"it'],
     ['site DR Site South', 'another block', 'site DR\nsite South', 'site "DR Site South"'],
   ])('%j is told %j, and offered %j and %j', (typed, cause, ...meanings) => {
     const text = `cluster C\n${around}${typed}`;

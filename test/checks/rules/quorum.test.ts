@@ -43,7 +43,7 @@ const rows: readonly Row[] = [
     what: 'an even number and no witness',
     text: design('2008', 'quorum { model = «node_majority» }', 6),
     says: [
-      'The cluster has 6 nodes and no witness: it survives only 2 node failures at once. A partition into two halves stops both. With a witness it survives 3 node failures at once.',
+      'The cluster has 6 nodes and no witness: it survives only 2 node failures at once. A partition into two halves stops both. With a witness it keeps quorum after 3 node failures at once.',
     ],
   },
   {
@@ -56,7 +56,7 @@ const rows: readonly Row[] = [
     code: unsuitable,
     what: 'an odd number and a witness',
     text: design('2008', `quorum { model = «node_and_disk_majority»  witness = W }`, 3, witness),
-    says: ['Both survive 1 node failure.'],
+    says: ['Both keep quorum after 1 node failure.'],
   },
   {
     code: unsuitable,
@@ -74,7 +74,7 @@ const rows: readonly Row[] = [
     code: unsuitable,
     what: 'three nodes with dynamic quorum',
     text: design('2022', 'quorum { model = «node_majority» }', 3),
-    says: ['With a witness it survives any two node failures, one after the other.'],
+    says: ['With a witness it keeps quorum after any two node failures, one after the other.'],
   },
   {
     code: unsuitable,

@@ -1,4 +1,4 @@
-import { linkSync, mkdtempSync, readdirSync, readFileSync, statSync, symlinkSync, chmodSync } from 'node:fs';
+import { linkSync, mkdtempSync, readdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { put, run, soundDesign, temporaryFolder } from '../run';
@@ -49,8 +49,8 @@ describe('the copy', () => {
     ['a new file', 'a.json', {}, undefined],
     ['the same content', 'a.json', { 'a.json': soundDesign }, undefined],
     ['a blank file', 'a.json', { 'a.json': ' \r\n' }, undefined],
-    ['an image', 'a.SVG', { 'a.SVG': 'old' }, undefined],
-    ['a web page', 'a.html', { 'a.html': 'old' }, undefined],
+    ['an image of another program', 'a.SVG', { 'a.SVG': 'old' }, 'a.SVG.bak'],
+    ['a page of another program', 'a.html', { 'a.html': 'old' }, 'a.html.bak'],
     ['earlier copies', 'a.json', { 'a.json': 'old', 'a.json.bak': 'one', 'a.json.bak2': 'two' }, 'a.json.bak3'],
     ['an equal copy', 'a.json', { 'a.json': 'old', 'a.json.bak': 'one', 'a.json.bak2': 'old' }, 'a.json.bak2'],
     ['a copy', 'a.json.bak', { 'a.json.bak': 'old' }, 'a.json.bak.bak'],
@@ -63,6 +63,17 @@ describe('the copy', () => {
     );
   });
 
+  it.each([
+    ['a.html', 'export', '--to', 'html'],
+    ['a.svg', 'graph'],
+    ['a.png', 'graph'],
+  ])('is not made of the %s that %s has written', async (name, command, ...options) => {
+    const own = folderWith({});
+    await run([command, design, ...options, '-o', path.join(own, name)]);
+    await formatTo(own, name);
+    expect(contentsOf(own)).toEqual({ [name]: soundDesign });
+  });
+
   it('is not made by --write', async () => {
     const own = folderWith({ 'a.hacluster': soundDesign.replaceAll(' = ', '  =  ') });
     await run(['format', '--write', path.join(own, 'a.hacluster')]);
@@ -71,7 +82,7 @@ describe('the copy', () => {
 });
 
 describe.skipIf(process.platform === 'win32')('links and permissions', () => {
-  it('the file behind a link decides, not the name of the link', async () => {
+  it('a link is written through', async () => {
     const own = folderWith({ 'a.hacluster': 'old' });
     symlinkSync('a.hacluster', path.join(own, 'link.svg'));
     await formatTo(own, 'link.svg');
@@ -88,9 +99,8 @@ describe.skipIf(process.platform === 'win32')('links and permissions', () => {
     expect(contentsOf(own)['a.csv.bak2']).toBe('old');
   });
 
-  it('the copy of a private file is private', async () => {
+  it('the copy is private', async () => {
     const own = folderWith({ 'a.csv': 'old' });
-    chmodSync(path.join(own, 'a.csv'), 0o600);
     await formatTo(own, 'a.csv');
     expect(statSync(path.join(own, 'a.csv.bak')).mode & 0o777).toBe(0o600);
   });

@@ -215,7 +215,7 @@ describe('a typed table', () => {
     ['Disk 1 (GB),Disk 2 (GB),Total Storage (GB)', '100,200,3000', 3000, 'one more disk with the rest'],
     ['Disk 1 (GB),Disk 2 (GB),Total Storage (GB)', '100,200,301', 300, 'storage from "Total Storage (GB)"'],
     ['HDD (GB),HDD (GB)', '100,200', 100, 'only the first counts. If they are separate disks'],
-    ['Disk (GB)', '100\n,,500', 100, 'Left out: 1 row with storage, but without a name.'],
+    ['Disk (GB)', '100\n,,500', 100, 'Left out: 1 row with storage, but without a name: "500".'],
     ['Disk (GB),Used (GB)', '100,300', 100, 'Much more storage is in use than the disks have'],
     ['Qty', '10', null, 'The column Qty of list.csv is not read: each row counts as one virtual machine.'],
     ['Sockets,Cores', '2,4', null, 'the product Sockets × Cores. If Cores counts all sockets already'],
@@ -264,7 +264,7 @@ describe('the storage of an inventory', () => {
           [...row, 102_400, 103_424, 51_200],
         ],
       },
-      [String.raw`vhd "C:\ClusterStorage\Volume1\SQL\disk1.vhdx" { size = 100GB  used_size = 50GB }`],
+      [String.raw`vhd "C:\ClusterStorage\Volume1\SQL\disk1.vhdx" { size = 100GB  used_size = 50GB  kind = dynamic }`],
     ],
     [
       'only the provisioned total',
@@ -362,14 +362,14 @@ describe('leaving out virtual machines', () => {
     expect(totals).toMatchObject({ vms: 1, memory: 4096, storage: 40_960 });
   });
 
-  it('does not name the templates of another cluster', () => {
+  it('names a template only once, with its own cluster', () => {
     const vInfo: Rows = [
       ['VM', 'Powerstate', 'Template', 'Memory', 'Cluster'],
       ['APP', 'poweredOn', 'False', 1024, 'PROD'],
       ['GOLD', 'poweredOff', 'True', 1024, 'TEST'],
     ];
     const sheets = { ...whole, vInfo, vHost: [...vHost, ['lab1', 'TEST', 'True', 1, 8, 65_536]] };
-    expect(reportOf(importSheets(sheets, { cluster: 'PROD' }))).not.toContain('GOLD');
+    expect(reportOf(importSheets(sheets, { cluster: 'PROD' }))).toContain('outside PROD: GOLD.');
     expect(reportOf(importSheets(sheets, { cluster: 'TEST' }))).toContain('Left out as templates: GOLD.');
   });
 });

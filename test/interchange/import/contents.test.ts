@@ -241,10 +241,10 @@ describe('a list', () => {
   });
 
   it('names every column that seems to matter', () => {
-    const titles = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'].map((letter) => `SSD ${letter}`);
+    const titles = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'].map((letter) => `SSD tier ${letter}`);
     const result = importRows(`Name,RAM GB,Owner,${titles.join()} / A,8,me,${titles.map(() => 10).join()}`);
-    expect(reportOf(result)).toContain('SSD g, SSD h');
-    expect(reportOf(result)).toMatch(/left_out: Columns of list.csv that seem to be about .*: SSD a, /);
+    expect(reportOf(result)).toContain('SSD tier g, SSD tier h');
+    expect(reportOf(result)).toMatch(/left_out: Columns of list.csv that seem to be about .*: SSD tier a, /);
   });
 
   it('is refused with its columns if none is known', () => {

@@ -47,3 +47,8 @@ describe('rows that may be disks', () => {
     expect(reportOf(importRows(rows)).includes('The individual disks of A')).toBe(isTotal);
   });
 });
+
+it('refuses a second table with other columns', () => {
+  const list = fileOf('list.csv', 'Name,vCPU,RAM GB\nA,4,16\n\nName,RAM GB,vCPU\nB,128,8');
+  expect(() => imported([list])).toThrow('second table with other columns, which begins with "Name, RAM GB, vCPU"');
+});

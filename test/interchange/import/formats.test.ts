@@ -82,7 +82,7 @@ describe('an import of what PowerShell has saved', () => {
   });
 
   it('says that an old encoding is a guess', () => {
-    const remark = 'assumed: Not in UTF-8, so Windows-1252 applies: vms.csv.';
+    const remark = 'missing: The code page of vms.csv is not stated, so Windows-1252';
     const text = [header, ...plain].join('\n');
     expect(reportOf(imported([fileOf('vms.csv', Buffer.from(text, 'latin1'))]))).toContain(remark);
     for (const content of [text, utf16(text), text.replace('Ü', 'U')])

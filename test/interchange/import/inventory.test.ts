@@ -167,9 +167,9 @@ describe('an import of an inventory', () => {
   });
 
   it.each<readonly [count: number, replaced: string, hasWitness: boolean]>([
-    [1, 'by 1 new node.', false],
-    [2, 'by 2 new nodes.', true],
-    [3, 'by 3 new nodes.', true],
+    [1, 'by 1 new node: ', false],
+    [2, 'by 2 new nodes: ', true],
+    [3, 'by 3 new nodes: ', true],
   ])('says what %i new hosts need', (count, replaced, hasWitness) => {
     const result = importSheets(whole, { hosts: { count, memory: 2 ** 39, processors: 32 } });
     expect(reportOf(result)).toContain(`2 hosts of the input are replaced ${replaced}`);

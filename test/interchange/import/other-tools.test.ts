@@ -45,7 +45,7 @@ it.each<readonly [second: string, vms: number, nodes: number]>([
   ['Host,Model,Sockets,Cores,RAM (GB) / X,R740,2,32,256 / Y,R740,2,32,256', 2, 2],
   ['Name,Zustand,Arbeitsspeichergröße (MB) / X,Verbunden,262144 / Y,Verbunden,262144', 2, 2],
   ['Host,Cores,RAM (GB) / X,2,8 / Y,4,32', 4, 0],
-  ['Name,CPUs,Memory (GB) / X,32,192 / Y,32,192', 2, 2],
+  ['Name,CPUs,Memory (GB) / X,32,192 / Y,32,192', 4, 0],
   ['Name,CPUs,Memory (GB) / X,32,192 / Y,4,32', 4, 0],
   ['Name,vCPU,Memory (GB) / X,32,192 / Y,32,192', 4, 0],
 ])('beside a list of guests, %s gives %i virtual machines and %i nodes', (second, vms, nodes) => {

@@ -28,16 +28,13 @@ describe('tiers and applications in an import', () => {
     const textsOf = (key: string) => columns.find((column) => column.key === key)?.cells.map(({ text }) => text);
     expect(textsOf('tier')).toEqual(['Gold', 'Gold', '1', '']);
     expect(textsOf('application')).toEqual(['Shop', 'Shop, ERP', 'ERP', '']);
-    expect(design.cluster.tiers.get('gold')?.values.assumed).toEqual(['rto', 'rpo', 'disaster_rto', 'disaster_rpo']);
+    expect(design.cluster.tiers.get('gold')?.values.assumed).toEqual(['rto', 'rpo']);
     expect(checkDesign(design).filter(({ severity }) => severity === 'error')).toEqual([]);
   });
 
   it('get shorter times the stricter they are', () => {
     const { cluster } = designOf(imported({ tier: 'Tier' }, 'Name;RAM (GB);Tier\nU;4;1\nV;4;3\nW;4;2'));
-    const hours = cluster.tiers.all.map(({ values }) =>
-      [values.rto, values.disaster_rto].map((ms = 0) => ms / 3_600_000),
-    );
-    expect(hours.join(' ')).toBe('2,48 3,96 4,120');
+    expect(cluster.tiers.all.map(({ values }) => (values.rto ?? 0) / 3_600_000)).toEqual([2, 3, 4]);
   });
 
   it.each([

@@ -104,7 +104,7 @@ export function* aRemedyThatNoScriptCanMakeHasARemark(sample: Sample) {
 }
 
 interface CommandJson {
-  readonly verdict?: { readonly mark: Mark; readonly headline: string };
+  readonly verdict?: { readonly mark: Mark; readonly headline: string; readonly passes: boolean };
   readonly remedies?: readonly RemedyView[];
   readonly files?: readonly { readonly text: string }[];
 }
@@ -140,20 +140,13 @@ export async function* aCommandGivesTheVerdictThatItsRemedyPromises(sample: Samp
   const remedy = sample.pick(remedies, 7);
   if (!remedy) return;
   yield holds('there are at most three remedies', remedies.length <= 3);
-  yield holds(
-    'all remedies pass, or none',
-    remedies.every(({ passes }) => passes === remedy.passes),
-  );
+  yield holds('all remedies are red, or none', distinct(remedies.map(({ mark }) => mark === 'red')).length === 1);
 
   const { files = [] } = await jsonOf([...args, '--apply', remedy.title], sample.text);
   const changed = sample.copy(files[0]?.text ?? '');
   const { verdict } = await jsonOf(args, changed.text);
   const what = `${args.join(' ')} after "${remedy.title}"`;
-  yield same(
-    what,
-    [verdict?.headline, verdict?.mark, verdict?.mark !== 'red'],
-    [remedy.then, remedy.mark, remedy.passes],
-  );
+  yield same(what, [verdict?.headline, verdict?.mark, verdict?.passes], [remedy.then, remedy.mark, remedy.passes]);
   yield* namesItsNewWarnings(sample, changed, remedy.title, fullRemark(remedy));
   yield same(`the requirements of ${what}`, requirementsOf(changed), requirementsOf(sample));
   const servicesIn = ({ cluster }: Answers) => servicesOf(cluster).map(({ name }) => name);

@@ -79,9 +79,9 @@ group ERP { priority = low  tier = Tight  protected_by = [Nightly]  virtual_mach
   ])('for %s do what they say', (_, options, titles) => {
     const found = remediesOfTargets(tieredDesign(options));
     expect(found.map(({ title }) => title)).toEqual(titles);
-    for (const { then, passes, text } of found) {
+    for (const { then, mark, text } of found) {
       const { verdict } = pageOf(text).view;
-      expect([then, passes]).toEqual([`${verdict.title}.`, true]);
+      expect([then, mark === 'red']).toEqual([`${verdict.title}.`, false]);
     }
   });
 });

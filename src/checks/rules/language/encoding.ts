@@ -1,6 +1,6 @@
 /** The rule `language/encoding`, explained in docs/rules/language/encoding.md. */
 
-import { isBinary, lostLetterInStatement } from '../../../language/file-problems';
+import { isBinary, lostLetterInStatement, otherEncodingIn } from '../../../language/file-problems';
 import { lostBytes } from '../../../language/tokens';
 import type { DeclarationRule } from '../../rule';
 
@@ -15,6 +15,16 @@ export const encoding: DeclarationRule = {
   runsOnPartialDesign: true,
   check: ({ declaration }, { facts }) => {
     const { file, text } = declaration;
+    const span = otherEncodingIn(text);
+    if (span)
+      return [
+        {
+          severity: 'error',
+          message: 'The file is in UTF-16, but this part is in another encoding, so its statements are not read.',
+          detail: 'Delete this part, and add its text again in the editor.',
+          place: { declaration, span },
+        },
+      ];
     if (!text.includes(lostBytes)) return [];
     const reported = facts.undecodableStatements(file)[0] ?? facts.undecodable(file)[0];
     if (reported !== declaration || isBinary(text)) return [];

@@ -94,6 +94,8 @@ function describeMisuse({ cluster }: Checked, { ref, attribute, namespaces }: Re
   if (isSubject && meansAll({ key: ref.key, kinds: [] })) return "For all roles, write 'expect all services serving'.";
   if (attribute === 'nodes' && cluster.virtualMachines.get(ref.key))
     return `${ref.name} is a virtual machine, but nodes lists hosts. For storage of guests, remove nodes, and name the storage in their guest_cluster. A pool inside guests is not simulated.`;
+  if (namespaces.includes('server') && attribute !== undefined && cluster.nodes.get(ref.key))
+    return `${ref.name} is a node, and a design cannot state a node in ${attribute}. Name another computer, or remove it: what depends on it is then not tested.`;
   if (attribute !== 'destination') return undefined;
   const kind = (['storage', 'disk', 'site', 'rack'] as const).find((other) => firstNamed(cluster, other, ref.key));
   if (!kind) return undefined;

@@ -28,10 +28,12 @@ function unusedFactsIn(declaration: Declaration, items: readonly Item[], parent:
 
 function hintAt(declaration: Declaration, item: Attribute | Block): Found {
   const word = item.kind === 'block' ? item.keyword : item.name;
+  // A comment around it would also settle an open question about where its text ends.
+  const hasError = declaration.problems.some(({ span }) => span.start < item.span.end && item.span.start < span.end);
   return {
     message: `'${word.text}' is not used here, and changes no result.`,
     place: { declaration, span: item.span },
     faded: true,
-    fixes: asComment(declaration, item, true),
+    fixes: asComment(declaration, item, !hasError),
   };
 }

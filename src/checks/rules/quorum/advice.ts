@@ -10,7 +10,7 @@ export interface Advice {
   /** The recommended kind of witness; undefined: no witness. */
   readonly witness: 'disk' | 'share' | undefined;
   readonly message: string;
-  /** What the recommended configuration survives. */
+  /** After which failures it keeps quorum. Whether the roles then run is for a simulation to say. */
   readonly detail: string;
 }
 
@@ -78,7 +78,7 @@ function countedWording(scope: QuorumScope): Wording {
   ] as const;
   const isSplit = sites > 1 && voters % 2 === 0;
   const [risk, gain] = (isSplit ? undefined : withoutWitness.get(voters)) ?? bySite;
-  return { message: `${describeCluster(scope)}: ${risk}.`, detail: `With a witness it survives ${gain}.` };
+  return { message: `${describeCluster(scope)}: ${risk}.`, detail: `With a witness it keeps quorum after ${gain}.` };
 }
 
 function failures(count: number): string {
@@ -90,7 +90,7 @@ function evenWording(scope: QuorumScope): Wording {
   const { voters } = scope;
   return {
     message: `${describeCluster(scope)}: it survives ${voters > 2 ? 'only ' : ''}${failures(survivedFailures(voters, false))}.`,
-    detail: `A partition into two halves stops both. With a witness it survives ${failures(survivedFailures(voters, true))}.`,
+    detail: `A partition into two halves stops both. With a witness it keeps quorum after ${failures(survivedFailures(voters, true))}.`,
   };
 }
 
@@ -99,13 +99,13 @@ function oddWording({ element, model, voters }: QuorumScope): Wording {
   const nodes = element.kind === 'guest_cluster' ? `the ${voters} nodes of ${element.name}` : countOf(voters, 'node');
   return {
     message: `${model} is not recommended for ${nodes}: node_majority survives as much without a witness.`,
-    detail: `Both survive ${survived}.`,
+    detail: `Both keep quorum after ${survived}.`,
   };
 }
 
 function siteWording({ model, sites }: QuorumScope): Wording {
   return {
     message: `${model} is not recommended for ${countOf(sites, 'site')}: if the site with the disk witness fails, the cluster stops.`,
-    detail: 'With a file share witness in a third place it survives the loss of either site.',
+    detail: 'With a file share witness in a third place it keeps quorum after the loss of either site.',
   };
 }

@@ -19,6 +19,7 @@ import { filterByDesign, isTextVisible } from '../../shared/designs';
 import { guard, UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
 import { hasWholeWindow } from '../../shared/whole-window';
+import { CurrentLine } from './current-line';
 import { hoveredNameAt } from './hovered-name';
 
 /** `vscode.DebugProtocolMessage` has no properties, so every object is one. */
@@ -70,6 +71,10 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
   /** The server has stopped, so there is no session left to end. */
   private isGone = false;
   private lastStop: Stop | undefined;
+  /** Whether no text was active at the last stop, and whether its line has yet to be shown. */
+  private keepsFocus = false;
+  private isLineDue = false;
+  private readonly currentLine = new CurrentLine();
   /** Id of the element that the user has selected during this session. The call stack follows it. */
   private selected: string | undefined;
   readonly onDidSendMessage = this.sent.event;
@@ -128,15 +133,31 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
    * the other one is deselected first.
    */
   private pass(message: vscode.DebugProtocolMessage): void {
-    if (isStop(message)) this.lastStop = message;
     if (!isStop(message)) {
-      this.sent.fire(isStackTrace(message) && !this.showsText ? withoutSources(message) : message);
+      this.sent.fire(isStackTrace(message) ? this.framesToShow(message) : message);
       return;
     }
+    this.lastStop = message;
+    this.keepsFocus = vscode.window.activeTextEditor === undefined;
+    this.isLineDue = true;
     const other = this.inFront();
+    this.currentLine.clear();
+    other?.currentLine.clear();
     other?.sent.fire(threadExited);
     this.sent.fire(message);
     other?.repeatStop();
+  }
+
+  /** VS Code moves the focus to a frame that has a source. If a page has the focus, the line is shown without it. */
+  private framesToShow(response: StackTrace): StackTrace {
+    if (!this.showsText) return withoutSources(response);
+    if (!this.keepsFocus) return response;
+    const frame = response.body.stackFrames.find(({ source }) => source);
+    if (frame && this.isLineDue) {
+      this.isLineDue = false;
+      void guard(this.services.log, 'show the line of the step', () => this.currentLine.show(frame));
+    }
+    return withoutSources(response);
   }
 
   /** Reports the last stop again, without asking VS Code to select the session. */
@@ -158,6 +179,7 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
     const { log, server } = this.services;
     for (const one of this.listening) one.dispose();
     this.sent.dispose();
+    this.currentLine.clear();
     if (this.isGone) return;
     void guard(log, 'end the simulation', () => server.notify(debugEndNotification, { session: this.session }));
   }

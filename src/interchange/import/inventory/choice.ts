@@ -1,7 +1,7 @@
 /** Chooses the clusters of an inventory that become the design. */
-import { countOf, formatList } from '../../../util/text';
+import { countOf, formatList, formatSome } from '../../../util/text';
 import { nodeKey } from '../cluster/records';
-import { ImportError, type ImportReport } from '../remark';
+import { ImportError, maxNames, type ImportReport } from '../remark';
 import type { Inventory, InventoryHost, InventoryMachine, InventoryLocation } from './elements';
 
 /** Finds a host by its full name, or by the part before the first dot. */
@@ -50,7 +50,7 @@ export function chooseClusters(
 ): ChosenInventory {
   const chosen = chooseMembers(inventory, wanted, hasNewHosts, report);
   for (const { name, leftOutAs } of chosen.machines)
-    if (leftOutAs !== undefined) report.collect('left_out', name, (names) => `Left out as ${leftOutAs}: ${names}.`);
+    if (leftOutAs !== undefined) report.leaveOutRow(name, (names) => `Left out as ${leftOutAs}: ${names}.`);
   return { ...chosen, machines: chosen.machines.filter(isPlanned) };
 }
 
@@ -99,19 +99,29 @@ function chooseMembers(
   const own = inventory.machines.filter((machine) =>
     isMember(placeOf(machine) ?? (names.length === 1 ? names[0] : undefined)),
   );
-  const others = machines.length - own.filter(isPlanned).length;
-  if (others > 0)
-    report.add(
-      'left_out',
-      'virtual machines',
-      `Left out: ${countOf(others, 'virtual machine')} outside ${formatList(chosen)}.`,
-    );
+  const ownHosts = hosts.filter((host) => isMember(placeOfHost(host)));
+  reportOthers('virtual machine', inventory.machines, own, chosen, report);
+  reportOthers('host', hosts, ownHosts, chosen, report);
   return {
     ...inventory,
     name: chosen.length === 1 ? chosen[0]?.replace(/@.*$/, '') : undefined,
-    hosts: hosts.filter((host) => isMember(placeOfHost(host))),
+    hosts: ownHosts,
     machines: own,
   };
+}
+
+function reportOthers<Member extends { readonly name: string }>(
+  noun: string,
+  all: readonly Member[],
+  members: readonly Member[],
+  clusters: readonly string[],
+  report: ImportReport,
+): void {
+  const own = new Set(members);
+  const others = all.filter((member) => !own.has(member)).map(({ name }) => name);
+  if (others.length === 0) return;
+  const text = `Left out: ${countOf(others.length, noun)} outside ${formatList(clusters)}: ${formatSome(others, maxNames.ofRows)}.`;
+  report.add('left_out', `${noun}s`, text);
 }
 
 /** Names the clusters with their sizes, and hosts outside a cluster. `places`: the cluster or host of each host and virtual machine. */

@@ -15,6 +15,7 @@ export type UsualRange = readonly [min: number, max: number];
 const machineMemory: UsualRange = [gigabyte / 8, 1536 * gigabyte];
 const hostMemory: UsualRange = [16 * gigabyte, 12_288 * gigabyte];
 const diskSize: UsualRange = [4 * gigabyte, 16_384 * gigabyte];
+const driveSize: UsualRange = [128 * gigabyte, 131_072 * gigabyte];
 const datastoreSize: UsualRange = [256 * gigabyte, 262_143 * gigabyte];
 
 /** A value that the import reads from a table. */
@@ -259,6 +260,17 @@ export const inventoryFields = {
     threadsPerCore,
     hasHyperThreading: { names: 'HT Active, Hyperthreading Active, Hyperthreading Enabled, Hyperthreading, HT, SMT' },
     processorModel: { names: 'CPU Model, CPU Description, Processor Type' },
+    drives: {
+      title: 'drives',
+      isCount: true,
+      names:
+        'Drives, Capacity Drives, Data Drives, Drive Count, Num Drives, Number of Drives, Drives per Node, Laufwerke',
+    },
+    driveSize: {
+      title: 'size of each drive',
+      usual: driveSize,
+      names: 'Drive Size, Capacity Drive Size, Drive Capacity, Size per Drive, Laufwerksgröße',
+    },
     isInMaintenance: { names: 'In Maintenance Mode, Maintenance Mode' },
   },
   datastores: {
@@ -308,11 +320,20 @@ export const deviceColumns = {
 export const deviceLabels = {
   adapter: /mac(?!hine)|^(?:v?nic|(?:network)?adapter)(?:name|label|id|key|num|number|no|index)?$/,
   disk: /^(?:vm|v|virtual)?(?:hard)?(?:disk|drive|volume|vhdx?|vmdk|hdd|festplatte|laufwerk)(?:name|label|uu?id|id|key|num|number|no|index|letter|path|file|filename|filepath)?$|^(?:file|filename|deviceindex|controllerlocation)$|^(?:scsi|lun)(?:id|unit)?$/,
+  address: /mac(?!hine)|^ip|ip(?:v[46])?address$/,
   /** A network only names an adapter if the rows are equal in all else. */
   network: /^(?:vm|v|virtual)?(?:network|portgroup|vlan|switch)(?:name|label|id)?$/,
   /** Cells that name a disk, whatever their column is called. */
   diskCell:
     /\.(?:vmdk|a?vhd[xs]?|qcow2|vdi|raw)$|^(?:(?:hard )?disk|festplatte) ?\d+$|^(?:scsi|ide|sata|virtio) ?\d+(?::\d+)?$|^[c-z]:\\?$/i,
+} as const;
+
+const countOf = '(?:(?:num|number|no|nb|anzahl)(?:of)?)?(?:v|virtual|hard|network|netzwerk)?';
+
+/** The keys of columns with the number of adapters or disks. */
+export const deviceCounts = {
+  adapter: new RegExp(`^${countOf}(?:nic|adapter|interface|card|karte)(?:s|n|s?count)$`),
+  disk: new RegExp(`^${countOf}(?:disk|drive|vhdx?|vmdk|festplatte)(?:s|n|s?count)$`),
 } as const;
 
 /** Checks whether a field is a size of virtual disks. */

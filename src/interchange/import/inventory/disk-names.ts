@@ -77,7 +77,8 @@ export function withContinuedRows(table: InventorySheet, report: ImportReport): 
       lastDisk = disk || lastDisk;
       return cells;
     }
-    if (disk === '' || isSum(cells, disk, lastDisk)) return cells;
+    if (isSum(cells, disk, lastDisk)) above = undefined;
+    if (disk === '' || !above) return cells;
     lastDisk = disk;
     return headers.map(({ index }) => (copied.includes(index) ? owner : cells)[index]);
   });

@@ -1,13 +1,11 @@
-/** Joins the rows that name different disks of one virtual machine, whatever else differs in them. */
+/** Joins the rows that name different disks of one virtual machine. */
 import { groupBy } from '../../../util/arrays';
 import { isId } from './columns';
+import { maxCompared, type Contradictions, type RowGroup } from './contradictions';
 import { nameKey } from './join';
 import type { InventoryRow } from './table';
 
 type Row = InventoryRow<'machines'>;
-
-/** The rows of one virtual machine. */
-export type RowGroup = readonly [Row, ...Row[]];
 
 /** The limit of Hyper-V. A name that occurs more often does not identify a virtual machine. */
 const maxDisks = 256;
@@ -20,7 +18,6 @@ interface Machine {
   readonly identity: readonly (string | undefined)[];
   readonly disks: ReadonlySet<string>;
   readonly hasMemory: boolean;
-  readonly host: string | undefined;
 }
 
 function machineOf(rows: RowGroup, diskOf: (row: Row) => string): Machine {
@@ -29,7 +26,6 @@ function machineOf(rows: RowGroup, diskOf: (row: Row) => string): Machine {
     identity: identityFields.map((field) => rows.map((row) => row.text(field)?.toLowerCase()).find(isId)),
     disks: new Set(rows.flatMap((row) => diskOf(row) || [])),
     hasMemory: rows.some((row) => row.number('memory') ?? row.number('assignedMemory')),
-    host: rows[0].text('host'),
   };
 }
 
@@ -48,16 +44,21 @@ function joined(earlier: Machine, later: Machine): Machine {
     identity: earlier.identity.map((value, index) => value ?? later.identity[index]),
     disks: new Set([...earlier.disks, ...later.disks]),
     hasMemory: earlier.hasMemory || later.hasMemory,
-    host: earlier.host,
   };
 }
 
-function joinNamesakes(groups: readonly RowGroup[], diskOf: (row: Row) => string): readonly RowGroup[] {
+function joinNamesakes(
+  groups: readonly RowGroup[],
+  diskOf: (row: Row) => string,
+  contradictions: Contradictions,
+): readonly RowGroup[] {
   const machines: Machine[] = [];
   for (const rows of groups) {
     const later = machineOf(rows, diskOf);
-    const candidates = machines.filter((machine) => continues(machine, later));
-    const earlier = candidates.findLast(({ host }) => host === later.host) ?? candidates.at(-1);
+    const earlier = machines
+      .filter((machine) => continues(machine, later))
+      .slice(-maxCompared)
+      .findLast((machine) => !contradictions.areIn([...machine.rows.slice(0, maxCompared), ...rows]));
     if (earlier) machines[machines.indexOf(earlier)] = joined(earlier, later);
     else machines.push(later);
   }
@@ -65,9 +66,13 @@ function joinNamesakes(groups: readonly RowGroup[], diskOf: (row: Row) => string
 }
 
 /** Keeps the order of the first rows. `diskOf` is empty for a row that names no disk. */
-export function joinDiskRows(groups: readonly RowGroup[], diskOf: (row: Row) => string): readonly RowGroup[] {
+export function joinDiskRows(
+  groups: readonly RowGroup[],
+  diskOf: (row: Row) => string,
+  contradictions: Contradictions,
+): readonly RowGroup[] {
   const machines = [...groupBy(groups, ([first]) => nameKey(first))].flatMap(([name, own]) =>
-    name === '' || own.length === 1 || own.length > maxDisks ? own : joinNamesakes(own, diskOf),
+    name === '' || own.length === 1 || own.length > maxDisks ? own : joinNamesakes(own, diskOf, contradictions),
   );
   const byFirstRow = new Map(machines.map((rows) => [rows[0], rows]));
   return groups.map(([first]) => byFirstRow.get(first)).filter((rows) => rows !== undefined);

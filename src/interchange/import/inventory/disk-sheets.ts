@@ -3,6 +3,7 @@ import { columnKey } from '../../../util/spreadsheet';
 import { formatSome } from '../../../util/text';
 import type { Sheet } from '../read/csv';
 import { ignoredSheets, inventoryFields } from './columns';
+import { withDiskColumns } from './disk-columns';
 import { diskNameColumns, diskNameIn } from './disk-names';
 import { NumberColumn, numberInCell } from './numbers';
 import {
@@ -99,12 +100,17 @@ function withoutNamesAsSizes(list: InventorySheet): InventorySheet {
 }
 
 /** In a list of virtual machines that names their disks, a plain title such as `Max Size` means the size of a disk. */
-export function withDiskSizeColumn(original: InventorySheet): InventorySheet {
+function withPlainSizeColumn(original: InventorySheet): InventorySheet {
   const list = withoutNamesAsSizes(original);
   if (hasDiskSizes(list)) return list;
   if (diskNameColumns(list).length === 0) return original;
   const [size] = diskSizeColumn(unreadColumns(list).filter((column) => hasNumbers(list, column)));
   return size && hasUnit(list, size) ? { ...list, columns: new Map([...list.columns, ['storage', [size]]]) } : original;
+}
+
+/** Gives a list of virtual machines the columns with sizes of disks that their titles alone do not identify. */
+export function withDiskSizeColumns(list: InventorySheet): InventorySheet {
+  return withPlainSizeColumn(withDiskColumns(list));
 }
 
 /** The volumes inside a guest have names such as `C:\` or `/`, and their free space. */

@@ -44,7 +44,7 @@ const notes = {
       `VMware does not restart these virtual machines after the failure of a host (HA Restart Priority). They get the priority low, so that their memory counts: ${names}.`,
   ],
   unknownPriority: ['left_out', (names) => `The priority of ${names} is not high, medium or low: medium applies.`],
-  renamed: ['assumed', (names) => `Virtual machines whose name occurs more than once have a number: ${names}.`],
+  renamed: ['missing', (names) => `Virtual machines whose name occurs more than once have a number: ${names}.`],
   demand: ['assumed', (names) => `More memory is in use than at startup in ${names}: it counts as memory_demand.`],
   paused: [
     'assumed',

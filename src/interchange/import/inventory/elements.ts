@@ -71,6 +71,9 @@ export interface InventoryHost extends InventoryLocation {
   readonly memory: number | undefined;
   readonly processors: number | undefined;
   readonly cores: number | undefined;
+  /** The number of capacity drives for a pool, and the size of each. */
+  readonly drives: number | undefined;
+  readonly driveSize: number | undefined;
   readonly isPaused: boolean;
   readonly vendor: string | undefined;
   readonly notes: readonly InventoryNote[];

@@ -1,6 +1,8 @@
 /** Joins the tables of an inventory to virtual machines, hosts, datastores and clusters. */
+import { realSizeOf } from '../../../checks/queries/drive-labels';
+import { sizeUnits } from '../../../language/schema/units';
 import type { DiskCommas } from '../../../util/disk-commas';
-import { distinct } from '../../../util/arrays';
+import { append, distinct } from '../../../util/arrays';
 import { formatList, formatSome } from '../../../util/text';
 import type { Sheet } from '../read/csv';
 import { ImportError, type ImportReport } from '../remark';
@@ -25,6 +27,7 @@ import {
 } from './sheets';
 import { withoutSums } from './sums';
 import { TableReader, type InventoryRow } from './table';
+import { reportUnnamedRows } from './unnamed-rows';
 
 /** The rows of a sheet. */
 interface Table<Kind extends TableKind> {
@@ -68,10 +71,17 @@ class Export {
   }
 
   /** Reads the sheets of one kind, and sets apart the copies. */
-  read<Kind extends TableKind>(kind: Kind, keysOf: (row: InventoryRow<Kind>) => readonly string[]): Tables<Kind> {
+  read<Kind extends TableKind>(
+    kind: Kind,
+    keysOf: (row: InventoryRow<Kind>) => readonly string[],
+    agree: (row: InventoryRow<Kind>, original: InventoryRow<Kind>) => boolean = () => true,
+  ): Tables<Kind> {
     const all = this.tables(kind);
-    const known = new Set(all.filter(({ source }) => source.isNamed).flatMap(({ rows }) => rows.flatMap(keysOf)));
-    const isCopy = (row: InventoryRow<Kind>): boolean => known.has(keysOf(row)[0] ?? '');
+    const originals = new Map<string, InventoryRow<Kind>[]>();
+    for (const row of all.flatMap(({ source, rows }) => (source.isNamed ? rows : [])))
+      for (const key of keysOf(row)) append(originals, key, row);
+    const isCopy = (row: InventoryRow<Kind>): boolean =>
+      originals.get(keysOf(row)[0] ?? '')?.some((original) => agree(row, original)) ?? false;
     const copies = all.flatMap(({ source, rows }) => {
       const own = source.isNamed ? [] : rows.filter(isCopy);
       if (own.length > 0)
@@ -87,6 +97,14 @@ class Export {
       copies,
     };
   }
+}
+
+/** Without an id, a row of the same name with other memory is another virtual machine. A copy can be rounded to whole GB. */
+function canBeCopy(row: InventoryRow<'machines'>, original: InventoryRow<'machines'>): boolean {
+  const memory = row.number('memory');
+  const originalMemory = original.number('memory');
+  if (row.text('id') !== undefined || memory === undefined || originalMemory === undefined) return true;
+  return Math.abs(memory - originalMemory) < sizeUnits.GB;
 }
 
 function exportsOf(
@@ -161,12 +179,15 @@ function hostOf(row: InventoryRow<'hosts'>, clusterNames: ReadonlyMap<string, st
   const perCore = row.number('threadsPerCore') ?? threadsPerCoreOf(row.flag('hasHyperThreading'));
   const model = row.text('processorModel') ?? '';
   const cluster = row.text('cluster');
+  const driveSize = row.number('driveSize');
   return [
     {
       name,
       memory: row.number('memory'),
       processors: threads ?? (cores && cores * (perCore ?? 1)),
       cores,
+      drives: row.number('drives'),
+      driveSize: driveSize && (realSizeOf(driveSize) ?? driveSize),
       isPaused: row.flag('isInMaintenance') === true,
       cluster: clusterNames.get(cluster ?? '') ?? cluster,
       vcenter: vcenterOf(row),
@@ -209,7 +230,7 @@ export function readInventory(
   const settled = settleLists(sheets, report).map((table) => withContinuedRows(table, report));
   const exports = exportsOf(settled, report, commas).map((one) => ({
     isRvtools: one.tool === rvtools,
-    machines: withMachineRows(one.read('machines', byMachine)),
+    machines: withMachineRows(one.read('machines', byMachine, canBeCopy)),
     details: rowsOf(one.tables('details')),
     processors: rowsOf(one.tables('processors')),
     memory: rowsOf(one.tables('memory')),
@@ -253,10 +274,15 @@ export function readInventory(
   const hostSheets = new Set(settled.filter(({ kind }) => kind === 'hosts').map(({ sheet }) => sheet));
   const givenLists = sheets.filter(({ kind, sheet }) => kind === 'machines' && !hostSheets.has(sheet));
   refuseEmptyLists(found, givenLists, unread);
+  const hostRows = exports.flatMap(({ hosts }) => hosts);
+  reportUnnamedRows(
+    hostRows.filter((row) => row.text('name') === undefined),
+    report,
+  );
   return {
     machines: found,
     hosts: mergeRepeatedHosts(
-      exports.flatMap(({ hosts }) => hosts.flatMap((row) => hostOf(row, clusterNames))),
+      hostRows.flatMap((row) => hostOf(row, clusterNames)),
       report,
     ),
     datastores: exports

@@ -1,5 +1,4 @@
 /** Tells a list of virtual machines from one of hosts by what it holds, where the title of its memory does not decide. */
-import { sizeUnits } from '../../../language/schema/units';
 import type { Sheet } from '../read/csv';
 import { inventoryFields, listSigns, type ColumnHeader } from './columns';
 import { numberInCell } from './numbers';
@@ -61,18 +60,9 @@ function memorySizes(list: List): readonly number[] {
 }
 
 /** Checks whether every row has as much memory as a host. */
-function hasHostMemory(list: List, least: number = leastHostMemory): boolean {
+function hasHostMemory(list: List): boolean {
   const sizes = memorySizes(list);
-  return sizes.length > 0 && sizes.every((size) => size >= least);
-}
-
-/** Few hosts of today have less memory, and few virtual machines more. */
-const usualHostMemory = 96 * sizeUnits.GB;
-
-/** Checks whether each row is large enough to be the host of any row of the other lists. */
-export function couldHost(list: List, others: readonly List[]): boolean {
-  const largest = others.flatMap(memorySizes).reduce((max, size) => Math.max(max, size), 0);
-  return others.length > 0 && hasHostMemory(list, Math.max(usualHostMemory, largest + 1));
+  return sizes.length > 0 && sizes.every((size) => size >= leastHostMemory);
 }
 
 /** Checks whether the rows have the states and the memory of hosts. Virtual desktops can be Connected, too. */

@@ -1,11 +1,12 @@
 /** Decides by their contents which lists of an input are virtual machines and which are hosts, and which column has their names. */
 import { columnKey } from '../../../util/spreadsheet';
 import { nodeKey } from '../cluster/records';
+import { plainText } from '../draft';
 import { ImportError, type ImportReport } from '../remark';
 import { deviceColumns, listSigns } from './columns';
-import { withDiskSizeColumn } from './disk-sheets';
+import { withDiskSizeColumns } from './disk-sheets';
 import { withDiskSettings, withUsedAndTotal } from './disk-texts';
-import { couldHost, describesGuests, holdsHosts, namesHosts, sampledRows } from './list-signs';
+import { describesGuests, holdsHosts, namesHosts, sampledRows } from './list-signs';
 import { withProcessorColumns } from './processor-column';
 import {
   cellText,
@@ -122,24 +123,41 @@ function withNames(list: InventorySheet): InventorySheet {
   return { ...list, columns: new Map([...list.columns].filter(([name]) => name !== 'name')) };
 }
 
+/** Throws `ImportError` if a list goes on with other columns, whose figures would be read under the first titles. */
+function refuseSecondTable({ sheet }: InventorySheet): void {
+  const titles = sheet.header.map((title) => title.toLowerCase());
+  const known = new Set(titles.filter((title) => /\p{L}/u.test(title)));
+  for (const row of sheet.rows) {
+    if (row.filter((cell) => typeof cell === 'string' && known.has(cell.toLowerCase())).length < 2) continue;
+    const texts = row.map(cellText);
+    if (
+      texts.some((text, index) => text !== '' && text.toLowerCase() !== titles[index]) &&
+      !texts.some((text) => /^\d/.test(text))
+    )
+      throw new ImportError(
+        `${sheetLabel(sheet)} has a second table with other columns, which begins with "${plainText(texts.filter(Boolean).join(', '))}". Save each table as a file or sheet of its own.`,
+      );
+  }
+}
+
 /**
  * Returns the tables of an input with their final kinds. A list without names is only read if it is the only kind of list: beside one with names,
  * it is more likely a summary of that. Throws `ImportError`.
  */
 export function settleLists(tables: readonly InventorySheet[], report: ImportReport): readonly InventorySheet[] {
   const lists = tables.filter(({ kind }) => kind === 'machines');
+  for (const list of lists) refuseSecondTable(list);
   const settled = tables.map((table) => {
     if (table.kind !== 'machines' || table.isNamed) return table;
     const hosts = withKind(table, 'hosts');
     if (!hosts.columns.has('name') || !hasMemory(hosts)) return table;
     const others = lists.filter((other) => other !== table);
     const sign = reasonForHosts(table, others, isCalledHosts(table, tables));
-    if (sign === undefined && (isClearlyVirtual(table) || !couldHost(table, others))) return table;
-    // Sizes alone can mislead, so that remark is shown without being asked for.
+    if (sign === undefined) return table;
     report.add(
-      sign === undefined ? 'left_out' : 'assumed',
+      'assumed',
       table.sheet.name,
-      `${sheetLabel(table.sheet)} is read as hosts, because ${sign ?? 'each row has more memory than any of the other list'}. If these are to become virtual machines, import them by themselves, or add them to the other list.`,
+      `${sheetLabel(table.sheet)} is read as hosts, because ${sign}. If these are to become virtual machines, import them by themselves, or add them to the other list.`,
     );
     return hosts;
   });
@@ -155,7 +173,7 @@ export function settleLists(tables: readonly InventorySheet[], report: ImportRep
     const host = table.columns.has('host') ? undefined : columnNaming(table, hostNames, true);
     const placed = host ? withColumn(table, 'host', host) : table;
     const withSizes = withUsedAndTotal(withDiskSettings(placed, report), report);
-    const list = withDiskSizeColumn(withProcessorColumns(withSizes));
+    const list = withDiskSizeColumns(withProcessorColumns(withSizes));
     if (list.sheet.rows.length === 0 || namesOf(list).length > 0) return list;
     if (!hasNamedList && list.columns.has('processors')) return withNames(list);
     const lacking = list.columns.has('name')

@@ -1,16 +1,17 @@
 /** Makes the virtual machines of an inventory from their rows in all its sheets. */
 import { groupBy, present, sumBy } from '../../../util/arrays';
 import { formatCount } from '../../../util/text';
+import { nodeKey } from '../cluster/records';
 import { entryOf } from '../read/record';
 import type { ImportReport } from '../remark';
 import { flawIn } from '../unusable';
-import { inventoryFields, maxDiskColumns, powerStateWords, type FieldName } from './columns';
+import { inventoryFields, isId, maxDiskColumns, powerStateWords, type FieldName } from './columns';
 import type { InventoryDisk, InventoryMachine, InventoryNote } from './elements';
 import { idKey, nameKey, rowFinder, vcenterOf, type MachineRow } from './join';
 import { datastoreOf } from './storage';
 import { withoutSums } from './sums';
 import { isUnreadable, type InventoryRow } from './table';
-import { reportUnnamedStorage } from './unnamed-rows';
+import { describeRows, reportUnnamedRows, reportUnnamedStorage } from './unnamed-rows';
 
 /** The rows of the other sheets. `copies` are those of further lists of the same virtual machines. */
 interface DetailRows {
@@ -213,18 +214,24 @@ function storageIn(row: InventoryRow<'machines'>): number {
   return sizeOf(disks) || (row.number('storage') ?? row.number('provisioned') ?? row.number('storageInUse') ?? 0);
 }
 
-/** Reports the rows that have a size but no name, such as sums. */
+/** Reports the rows without a name, such as sums and notes. */
 function reportUnnamed(rows: readonly InventoryRow<'machines'>[], report: ImportReport): void {
   const hasMemory = (row: InventoryRow<'machines'>): boolean =>
     Boolean(row.number('memory') ?? row.number('assignedMemory'));
-  const leadOf = (count: number, what: string): string =>
-    `Left out: ${formatCount(count, 'row')} with ${what}, but without a name.`;
+  const leadOf = (some: readonly InventoryRow<'machines'>[], what: string): string =>
+    `Left out: ${formatCount(some.length, 'row')} with ${what}, but without a name: ${describeRows(some)}.`;
   const all = rows.filter((row) => row.text('name') === undefined);
-  const unnamedRows = all.filter(hasMemory).length;
-  if (unnamedRows > 0) report.add('left_out', 'rows', leadOf(unnamedRows, 'memory'), { unnamedRows });
-  const unnamed = all.filter((row) => !hasMemory(row) && storageIn(row) > 0);
+  const withMemory = all.filter(hasMemory);
+  const others = all.filter((row) => !hasMemory(row));
+  if (withMemory.length > 0)
+    report.add('left_out', 'rows', leadOf(withMemory, 'memory'), { unnamedRows: withMemory.length });
+  const unnamed = others.filter((row) => storageIn(row) > 0);
   const advice = 'If these are disks of the virtual machine above them, add a column "Disk" that names each disk.';
-  reportUnnamedStorage({ rows, unnamed, sizeOf: storageIn, lead: leadOf(unnamed.length, 'storage'), advice }, report);
+  reportUnnamedStorage({ rows, unnamed, sizeOf: storageIn, lead: leadOf(unnamed, 'storage'), advice }, report);
+  reportUnnamedRows(
+    others.filter((row) => storageIn(row) === 0),
+    report,
+  );
 }
 
 /** Finds the rows of a virtual machine in the other sheets, and joins them. */
@@ -233,12 +240,16 @@ export class MachineReader {
   /** The LUNs that several virtual machines have. */
   readonly #sharedLuns: ReadonlySet<string | undefined>;
 
+  /** The names that rows have as their host. */
+  readonly #hosts: ReadonlySet<string>;
+
   /** `machines`: the rows of all lists of virtual machines. */
   constructor(machines: readonly MachineRow[], { copies, details, processors, memory, disks, partitions }: DetailRows) {
     const isShared = (rows: readonly MachineRow[]): boolean =>
       new Set(rows.map((one) => `${idKey(one)} ${nameKey(one)}`)).size > 1;
     const byLun = groupBy(disks, (row) => row.text('lun'));
     this.#sharedLuns = new Set([...byLun].flatMap(([lun, rows]) => (lun !== undefined && isShared(rows) ? lun : [])));
+    this.#hosts = new Set(machines.flatMap((row) => present(row.text('host')).map(nodeKey)));
     this.#find = {
       copies: rowFinder(machines, copies),
       details: rowFinder(machines, details),
@@ -269,11 +280,7 @@ export class MachineReader {
           (field) => (row.text(field) ?? row.error(field)) !== undefined,
         );
       if (!hasValues)
-        report.collect(
-          'left_out',
-          name,
-          (names) => `Left out, because their rows have nothing but this text: ${names}.`,
-        );
+        report.leaveOutRow(name, (names) => `Left out, because their rows have nothing but this text: ${names}.`);
       return hasValues ? machine : [];
     });
   }
@@ -297,11 +304,7 @@ export class MachineReader {
     for (const disk of disks) {
       const name = disk.text('name');
       if (name !== undefined && !found.has(disk))
-        report.collect(
-          'left_out',
-          name,
-          (names) => `Disks that match no virtual machine in the list: those of ${names}.`,
-        );
+        report.leaveOutRow(name, (names) => `Disks that match no virtual machine in the list: those of ${names}.`);
     }
   }
 
@@ -383,6 +386,7 @@ export class MachineReader {
       processors: present(processors ?? row.figure('processors')),
       storage: sizeFields.flatMap((field) => number(field) ?? row.figure(field) ?? []),
     };
+    const isHost = !isId(row.text('host')) && this.#hosts.has(nodeKey(name));
     // Hyper-V assigns no memory to a virtual machine that does not run.
     const needsMemory = state === 'running' || row.text('assignedMemory') === undefined;
     const unreadable = {
@@ -418,7 +422,7 @@ export class MachineReader {
       volume: row.text('volume'),
       unlistedStorage: hasOneDisk || listed.length > 0 ? undefined : provisioned,
       storageInUse: number('storageInUse'),
-      leftOutAs: reasonToLeaveOut(row, memory),
+      leftOutAs: isHost ? 'hosts' : reasonToLeaveOut(row, memory),
       flaw: flawIn(figures, needsMemory),
       notes: own.filter((note) => typeof note === 'object'),
     };

@@ -4,7 +4,7 @@ import { importMarks } from '../../../model/stated';
 import { sumBy } from '../../../util/arrays';
 import { formatCount, formatNumber } from '../../../util/text';
 import type { ImportReport } from '../remark';
-import type { RowGroup } from './disk-rows';
+import type { RowGroup } from './contradictions';
 
 /** `namesakes`: for each name, the virtual machines that it has become. */
 export function reportNamesakes(namesakes: readonly (readonly RowGroup[])[], report: ImportReport): void {

@@ -10,11 +10,19 @@ interface Amount {
   readonly unit: InventoryUnit | undefined;
 }
 
+/** Drops a last remark without figures, as in `256G (USB)` and `2 CPU(s)`. A unit in parentheses stays. */
+export function withoutRemark(text: string): string {
+  return text.replace(
+    / ?\(([^\d()]+)\)$/,
+    (_, remark: string) => remark.split(' ').find((word) => word.length > 1 && unitNamed(word)) ?? '',
+  );
+}
+
 function amountIn(cell: Cell): Amount | undefined {
   if (typeof cell !== 'string') return typeof cell === 'number' ? { digits: cell, unit: undefined } : undefined;
   // Most cells are plain whole numbers, and a large table has millions.
   if (/^\d+$/.test(cell)) return { digits: Number(cell), unit: undefined };
-  const text = cell.normalize('NFKC').replace(/[\s'’]|\(s\)/g, '');
+  const text = withoutRemark(cell.normalize('NFKC').trim()).replace(/[\s'’]/g, '');
   const [, digits, word = ''] = /^\+?([.,]?\d[\d.,]*(?:E[+-]?\d+)?)([A-Z]*)$/i.exec(text) ?? [];
   const unit = /^[Bo]$/.test(word) ? 'bytes' : unitNamed(word);
   const isKnown = word === '' || unit !== undefined || /^(?:v?CPU|core)s?$/i.test(word);

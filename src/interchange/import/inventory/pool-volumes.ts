@@ -1,6 +1,6 @@
-/** Spreads the virtual machines of an inventory over the volumes of a new pool. */
+/** Chooses the drives and volumes of a pool for an inventory. */
 import { sumBy } from '../../../util/arrays';
-import type { InventoryMachine } from './elements';
+import type { InventoryHost, InventoryMachine } from './elements';
 
 export function storageOf({ disks, unlistedStorage = 0 }: InventoryMachine): number {
   return unlistedStorage + sumBy(disks, ({ size }) => size);
@@ -22,6 +22,18 @@ export function spreadOverVolumes<Machine>(
     chosen.set(machine, emptiest.name);
   }
   return chosen;
+}
+
+/** Returns the smallest figures that the hosts state, because a pool wants the same drives in each node. */
+export function drivesOf(
+  hosts: readonly InventoryHost[],
+): Readonly<Record<'drives' | 'drive_size', number | undefined>> {
+  const leastOf = (figures: readonly (number | undefined)[]): number | undefined =>
+    figures.filter((figure) => figure !== undefined).toSorted((left, right) => left - right)[0];
+  return {
+    drives: leastOf(hosts.map(({ drives }) => drives)),
+    drive_size: leastOf(hosts.map(({ driveSize }) => driveSize)),
+  };
 }
 
 export function poolVolumeNames(nodes: number): readonly string[] {

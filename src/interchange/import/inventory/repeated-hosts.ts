@@ -20,6 +20,8 @@ function merged(first: InventoryHost, second: InventoryHost): InventoryHost {
     vcenter: first.vcenter ?? second.vcenter,
     memory: first.memory ?? second.memory,
     cores: first.cores ?? second.cores,
+    drives: first.drives ?? second.drives,
+    driveSize: first.driveSize ?? second.driveSize,
     vendor: first.vendor ?? second.vendor,
     isPaused: first.isPaused || second.isPaused,
     processors,
@@ -50,8 +52,7 @@ export function mergeRepeatedHosts(hosts: readonly InventoryHost[], report: Impo
     }
   }
   for (const name of repeated)
-    report.collect(
-      'assumed',
+    report.leaveOutRow(
       name,
       (names) => `Hosts that are listed several times count once, with their first figures: ${names}.`,
     );

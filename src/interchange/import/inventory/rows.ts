@@ -1,10 +1,12 @@
 /** Makes one row for each virtual machine of a list, with its name. */
 import { distinct, groupBy, sumBy } from '../../../util/arrays';
 import { sumName } from '../../../util/spreadsheet';
+import { formatCount, formatSome } from '../../../util/text';
 import type { ImportReport } from '../remark';
-import { deviceColumns, deviceLabels, isId, type FieldName } from './columns';
+import { deviceColumns, deviceLabels, type FieldName } from './columns';
+import { Contradictions, differsIn, idOf, type RowGroup } from './contradictions';
 import { diskNameColumns, diskNameIn } from './disk-names';
-import { joinDiskRows, type RowGroup } from './disk-rows';
+import { joinDiskRows } from './disk-rows';
 import { reportNamesakes } from './namesakes';
 import { withAllProcessors } from './processors';
 import { cellText, sheetLabel, type Column, type InventorySheet } from './sheets';
@@ -37,11 +39,6 @@ const sizeFields = ['storage', 'provisioned', 'storageInUse'] as const;
 /** Without an id, more rows of one name are different virtual machines. */
 const maxDevices = 64;
 
-/** The figures that the rows of one virtual machine should agree on. */
-const loadFields: readonly Field[] = ['memory', 'processors'];
-
-const idOf = (row: Row): string | undefined => [row.text('id'), row.text('uuid')].find(isId);
-
 function textsIn({ cells }: Row, columns: readonly Column[]): string {
   return columns.map(({ index }) => cellText(cells[index])).join('\n');
 }
@@ -50,20 +47,13 @@ function differs(rows: readonly Row[], valueOf: (row: Row) => unknown): boolean 
   return rows.length > 1 && new Set(rows.map(valueOf)).size > 1;
 }
 
-/** Checks whether the rows that have a number in a field have different ones. */
-function differsIn(rows: readonly Row[], field: Field): boolean {
-  return rows.length > 1 && new Set(rows.flatMap((row) => row.number(field) ?? [])).size > 1;
-}
-
-/** A clone can have the id of its original, and a replica also its name. So the place must be the same, too, and the size. */
+/** A clone can have the id of its original, and a replica also its name. So the place must be the same, too. */
 function groupsById(rows: readonly Row[]): readonly RowGroup[] {
   const keyOf = (row: Row): unknown =>
     idOf(row) === undefined
       ? row
       : [idOf(row), ...(['name', 'vcenter', 'cluster', 'host'] as const).map((field) => row.text(field))].join('\n');
-  return [...groupBy(rows, keyOf).values()].flatMap((group): readonly RowGroup[] =>
-    loadFields.some((field) => differsIn(group, field)) ? group.map((row) => [row]) : [group],
-  );
+  return [...groupBy(rows, keyOf).values()];
 }
 
 /** Splits equal rows into virtual machines. Each has a device only once; a row without memory continues the one before it. */
@@ -89,6 +79,23 @@ function asOneDisk(row: Row): Row {
   return { ...row, sizes: (field) => row.sizes(field) ?? (field === 'storage' && size ? [size] : undefined) };
 }
 
+function reportFurtherRows(groups: readonly RowGroup[], { sheet }: InventorySheet, report: ImportReport): void {
+  if (groups.length === 0) return;
+  const further = formatCount(
+    sumBy(groups, ({ length }) => length - 1),
+    'further row',
+  );
+  const names = formatSome(
+    groups.map(([first]) => first.text('name') ?? ''),
+    5,
+  );
+  report.add(
+    'left_out',
+    'further rows',
+    `Several rows are combined to one virtual machine, because they only describe its adapters or disks: ${names} (${further} in ${sheetLabel(sheet)}). Its memory counts once: if they are several, give them different names.`,
+  );
+}
+
 /** Joins the rows of a list that has one for each network adapter or disk. */
 class DeviceRows {
   readonly #sizes: readonly Column[];
@@ -99,6 +106,7 @@ class DeviceRows {
   readonly #labels: readonly Column[];
   /** The columns that describe the virtual machine itself. */
   readonly #own: readonly Column[];
+  readonly #contradictions: Contradictions;
 
   readonly #diskOf = ({ cells }: Row): string => diskNameIn(cells, this.#diskNames);
 
@@ -107,6 +115,7 @@ class DeviceRows {
     const read = new Set([...columns.values()].flat());
     const unread = (pattern: RegExp): readonly Column[] =>
       headers.filter((one) => !read.has(one) && pattern.test(one.key));
+    this.#contradictions = new Contradictions(source);
     this.#sizes = sizeFields.flatMap((field) => columns.get(field) ?? []);
     this.#adapters = unread(deviceColumns.adapter);
     this.#diskNames = diskNameColumns(source);
@@ -118,30 +127,20 @@ class DeviceRows {
 
   combine(rows: readonly Row[], report: ImportReport): readonly Row[] {
     const hasIds = rows.some((row) => idOf(row) !== undefined);
-    const groups = joinDiskRows(hasIds ? groupsById(rows) : this.#groupsByName(rows, report), this.#diskOf);
+    const alike = hasIds ? groupsById(rows) : this.#groupsByName(rows, report);
+    const groups = joinDiskRows(alike.flatMap(this.#contradictions.split), this.#diskOf, this.#contradictions);
     const repeated = groups.filter(({ length }) => length > 1);
+    reportFurtherRows(repeated, this.source, report);
     const perDisk = sizeFields.filter((field) => this.#isPerDisk(field, repeated));
     return groups.map(([first, ...others]) => {
       if (others.length === 0) return perDisk.includes('storage') && this.#diskOf(first) ? asOneDisk(first) : first;
-      report.collect(
-        'assumed',
-        first.text('name') ?? '',
-        (names) =>
-          `Several rows are combined to one virtual machine, because they only describe its adapters or disks: ${names}. Its memory counts once: if they are several, give them different names.`,
-      );
-      this.#reportDoubts([first, ...others], perDisk, report);
+      this.#reportRepeatedSize([first, ...others], perDisk, report);
       return this.#join([first, ...others], perDisk);
     });
   }
 
-  #reportDoubts(rows: RowGroup, perDisk: readonly Field[], report: ImportReport): void {
+  #reportRepeatedSize(rows: RowGroup, perDisk: readonly Field[], report: ImportReport): void {
     const name = rows[0].text('name') ?? '';
-    if (loadFields.some((field) => differsIn(rows, field)))
-      report.collect(
-        'assumed',
-        name,
-        (names) => `The rows of ${names} differ in memory or processors: the largest figure counts.`,
-      );
     const size = sizeFields.find((field) => rows.every((row) => row.number(field)));
     if (size && !perDisk.includes(size) && differs(rows, this.#diskOf))
       report.collect(
@@ -173,9 +172,10 @@ class DeviceRows {
   /** Joins equal rows if a column names their devices. None are joined if the names do not tell the virtual machines apart. */
   #groupsByName(rows: readonly Row[], report: ImportReport): readonly RowGroup[] {
     const equal = this.#equalRows(rows);
-    const names = new Set(equal.map(([first]) => first.text('name'))).size;
+    const named = equal.filter(([first]) => first.text('name') !== undefined);
+    const names = new Set(named.map(([first]) => first.text('name'))).size;
     const areNamed =
-      names > joinDiskRows(equal, this.#diskOf).length * 0.7 &&
+      names > joinDiskRows(named, this.#diskOf, this.#contradictions).length * 0.7 &&
       equal.every(({ length }) => length <= maxDevices) &&
       (names > 1 || this.#diskNames.length > 0);
     if (!areNamed) return rows.map((row) => [row]);

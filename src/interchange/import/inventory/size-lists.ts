@@ -2,8 +2,8 @@
 import type { DiskCommas } from '../../../util/disk-commas';
 import type { Cell } from '../read/csv';
 import { possibleFigures } from '../unusable';
-import { deviceColumns, deviceLabels, inventoryFields, type InventoryUnit } from './columns';
-import { figureInCell, NumberColumn, type DecimalSign } from './numbers';
+import { deviceColumns, deviceCounts, deviceLabels, inventoryFields, type InventoryUnit } from './columns';
+import { figureInCell, NumberColumn, withoutRemark, type DecimalSign } from './numbers';
 import { cellText, unreadColumns, type Column, type InventorySheet } from './sheets';
 import { diskWords } from './size-columns';
 
@@ -13,6 +13,18 @@ const comma = /,/;
 const separators = [/[;|&\r\n]|(?<!\dE)\+|\//i, /,\s/, /(?<=[\dA-Z])[ \t]+(?=\d)/i, comma];
 
 const amount = /^(?!0\d)\d[\d.,'’\s]*(?:[KMGT](?:i?B|o)?)?$/i;
+
+const isAmount = (text: string): boolean => amount.test(withoutRemark(text));
+
+/** Equal disks, as in `2x 450 GB` and `450 GB x 2`. */
+const multiples = [/^(?<count>[1-9]\d?)\s*[x×*]\s*(?<size>\d.*)$/i, /^(?<size>\d.*?)\s*[x×*]\s*(?<count>[1-9]\d?)$/i];
+
+/** Returns a size for each disk of a multiple; undefined for any other cell. */
+function equalDisksIn(cell: Cell): readonly string[] | undefined {
+  if (typeof cell !== 'string') return undefined;
+  const { count, size = '' } = multiples.map((pattern) => pattern.exec(cell)?.groups).find(Boolean) ?? {};
+  return isAmount(size) ? Array.from({ length: Number(count) }, () => size) : undefined;
+}
 
 /** A date is not a list, and neither is `1,5 TB`. */
 const singleValue = /^\d\d?\/\d\d?\/(?:19|20)\d\d$|^\d\d?,\d\d?\s*T[A-Z]*$/i;
@@ -35,10 +47,11 @@ function itemsIn(text: string, separator: RegExp): readonly string[] {
 function listIn(cell: Cell, separator: RegExp): readonly string[] | undefined {
   if (typeof cell !== 'string' || !separator.test(cell) || singleValue.test(cell)) return undefined;
   const items = itemsIn(cell.replace(/^[{[(](.*)[}\])]$/s, '$1'), separator);
-  return items.length > 0 && items.every((item) => amount.test(item)) ? items : undefined;
+  return items.length > 0 && items.every((item) => isAmount(item) || equalDisksIn(item)) ? items : undefined;
 }
 
-export const mayBeList = (cell: Cell): boolean => separators.some((separator) => listIn(cell, separator));
+export const mayBeList = (cell: Cell): boolean =>
+  separators.some((separator) => listIn(cell, separator)) || equalDisksIn(cell) !== undefined;
 
 /** Returns the sizes that a cell has if its commas separate them. */
 export const commaListIn = (cell: Cell): readonly string[] | undefined => listIn(cell, comma);
@@ -56,9 +69,6 @@ export function hasDecimalCommas({ sheet }: InventorySheet, column: Column): boo
     !texts.every((text) => formats['.'].test(text))
   );
 }
-
-const diskCountColumn =
-  /^(?:(?:num|number|no|nb|anzahl)(?:of)?)?(?:v|virtual|hard)?(?:disk|drive|vhdx?|vmdk|festplatte)(?:s|n|s?count)$/;
 
 /** Values that describe a disk, whatever their column is called. */
 const diskDetail = /^(?:dynamic|fixed|differencing|thin|thick|[a-z]:)/i;
@@ -84,6 +94,8 @@ export class SizeLists {
       const split = sizes.map((cells) => cells.flatMap((cell): readonly Cell[] => listIn(cell, separator) ?? [cell]));
       if (this.#areLists(sizes.flat(), split, separator, separator === comma ? commas : undefined)) sizes = split;
     }
+    if (sizes.some((cells) => cells.some(equalDisksIn)))
+      sizes = sizes.map((cells) => cells.flatMap((cell): readonly Cell[] => equalDisksIn(cell) ?? [cell]));
     return sizes === unsplit ? undefined : sizes;
   }
 
@@ -113,7 +125,9 @@ export class SizeLists {
     const mayBeTotal = fits('.') && listed.some(isSmall);
     const neighbors = this.table.headers.filter((other) => other !== this.column);
     // The number of disks also appears beside their total, such as 1,200.
-    const counts = listed.some(isSmall) ? [] : neighbors.filter(({ key, unit }) => !unit && diskCountColumn.test(key));
+    const counts = listed.some(isSmall)
+      ? []
+      : neighbors.filter(({ key, unit }) => !unit && deviceCounts.disk.test(key));
     return (
       counts.some((other) => this.#hasSameCounts(split, other, Number)) ||
       neighbors

@@ -14,7 +14,7 @@ import type { NewStorageKind } from '../new-storage';
 import type { ImportReport } from '../remark';
 import { hostFinder } from './choice';
 import type { Datastore, Inventory, InventoryDisk, InventoryMachine } from './elements';
-import { poolVolumeNames, spreadOverVolumes, storageOf } from './pool-volumes';
+import { drivesOf, poolVolumeNames, spreadOverVolumes, storageOf } from './pool-volumes';
 
 const megabyte = 1024 ** 2;
 
@@ -84,6 +84,11 @@ export function leastTextLength(machine: InventoryMachine): number {
     );
 }
 
+/** A datastore in the path of a disk is no volume of Hyper-V, and a pool does better with one for each node. */
+function namesVolume({ volume, disks }: InventoryMachine): boolean {
+  return disks.some((disk) => onSharedVolume.test(disk.path ?? '') || (volume !== undefined && datastoreOf(disk)));
+}
+
 type Volume = Pick<Datastore, 'name' | 'size'>;
 
 /** Writes the disks of the virtual machines in an inventory, and then the storage that they need. */
@@ -95,7 +100,7 @@ export class InventoryStorage {
   readonly #stored = new Map<string, number>();
   #hasDisks: boolean | undefined;
   readonly #storage: string;
-  /** A pool has one volume for each node, in place of the datastores. Both are empty for other storage. */
+  /** A pool has one volume for each node, unless the input names volumes. Both are empty for other storage. */
   readonly #poolVolumes: readonly string[];
   readonly #poolVolumeOf: ReadonlyMap<InventoryMachine, string>;
   /** Undefined for the default. */
@@ -112,8 +117,9 @@ export class InventoryStorage {
     const nodes = Math.max(1, newHosts?.count ?? inventory.hosts.length);
     this.#storage = isPool ? 'Pool' : 'Storage';
     this.#resiliency = isPool && supportsNesting(version, nodes) ? 'nested_two_way_mirror' : undefined;
-    this.#poolVolumes = isPool ? poolVolumeNames(nodes) : [];
-    this.#poolVolumeOf = spreadOverVolumes(isPool ? inventory.machines : [], this.#poolVolumes, storageOf);
+    const needsVolumes = isPool && !inventory.machines.some(namesVolume);
+    this.#poolVolumes = needsVolumes ? poolVolumeNames(nodes) : [];
+    this.#poolVolumeOf = spreadOverVolumes(needsVolumes ? inventory.machines : [], this.#poolVolumes, storageOf);
   }
 
   /** Returns the `vhd` and `passthrough_disk` blocks of a virtual machine. `name` and `folder` are unique in the design. */
@@ -155,7 +161,7 @@ export class InventoryStorage {
         values: {
           size,
           used_size: usedSizes.get(disk),
-          kind: isThin && shared === undefined ? 'dynamic' : undefined,
+          kind: (isThin || usedSizes.has(disk)) && shared === undefined ? 'dynamic' : undefined,
         },
       };
       if (!isRaw && !onShare.test(path)) this.#store(volume, saved + (known ? 0 : (size ?? NaN)));
@@ -194,8 +200,37 @@ export class InventoryStorage {
   #storageBlock(): Draft {
     const { kind } = this;
     const block = { keyword: 'storage', label: this.#storage } as const;
+    if (kind !== 'storage_spaces_direct' && !this.newHosts && drivesOf(this.inventory.hosts).drives !== undefined)
+      this.report.add('left_out', 'drives', 'The drives of the hosts only count for Storage Spaces Direct.', {
+        option: 'If they form a pool, add --storage pool.',
+      });
     if (kind === 'san') return { ...block, notes: ['assumed: one storage for all disks', 'kind: not in the input'] };
-    return { ...block, values: { kind } };
+    return { ...block, values: { kind, ...(kind === 'storage_spaces_direct' && this.#drives()) } };
+  }
+
+  /** New nodes need not have the drives of the old ones. */
+  #drives(): Draft['values'] {
+    const hosts = this.newHosts ? [] : this.inventory.hosts;
+    const values = drivesOf(hosts);
+    if (values.drive_size === undefined)
+      this.report.add(
+        'missing',
+        this.#storage,
+        `The drives of ${this.#storage} are not chosen yet. State drive_size, and Capacity says how many you need.`,
+      );
+    if (hosts.some(({ drives, driveSize }) => drives !== values.drives || driveSize !== values.drive_size))
+      this.report.add(
+        'left_out',
+        'drives',
+        'The hosts have different drives: each counts with the fewest and smallest.',
+      );
+    if (this.#resiliency)
+      this.report.add(
+        'assumed',
+        'resiliency',
+        'The volumes are nested two-way mirrors, which survive a failed drive while one node is away. They take four times their size, and allow no third node.',
+      );
+    return values;
   }
 
   #volumeBlock({ name, size }: Volume): Draft {
@@ -209,17 +244,6 @@ export class InventoryStorage {
   }
 
   #volumesOfPool(): readonly Volume[] {
-    this.report.add(
-      'missing',
-      this.#storage,
-      `The drives of ${this.#storage} are not chosen yet. State drive_size, and Capacity says how many you need.`,
-    );
-    if (this.#resiliency)
-      this.report.add(
-        'assumed',
-        'resiliency',
-        'The volumes are nested two-way mirrors, which survive a failed drive while one node is away. They take four times their size, and allow no third node.',
-      );
     return this.#poolVolumes.map((name) => {
       const stored = this.#stored.get(name.toLowerCase());
       if (stored) return { name, size: this.#newVolumeSize(name, stored) };
@@ -252,7 +276,8 @@ export class InventoryStorage {
     const known = this.#datastores(used);
     for (const { name } of known) used.delete(name.toLowerCase());
     const all = [...known, ...[...used.values()].map((name) => ({ name, size: undefined }))].map((one) => {
-      const stored = this.newHosts && this.#stored.get(one.name.toLowerCase());
+      const isNew = this.newHosts !== undefined || (this.kind === 'storage_spaces_direct' && one.size === undefined);
+      const stored = isNew ? this.#stored.get(one.name.toLowerCase()) : undefined;
       return stored ? { ...one, size: this.#newVolumeSize(one.name, stored) } : one;
     });
     const unsized = all.filter(({ size }) => size === undefined).map(({ name }) => name);

@@ -100,6 +100,7 @@ function findSums(rows: readonly Row[]): { readonly sums: ReadonlySet<Row>; read
   const doubtful = new Set([
     ...kept.filter((row) => isNamed(row) || (isBare(row) && row.memory > largest)),
     ...sumsOfRowsBefore(kept, (row) => (isBare(row) ? { rows: 2, isMemoryEnough: true } : undefined)),
+    ...sumsOfRowsBefore(kept, (row) => (row.isDescribed ? undefined : byNumbers(row))),
   ]);
   return { sums, doubtful };
 }
@@ -132,18 +133,17 @@ export function withoutSums<
   const named = rows.filter(({ name }) => name !== '');
   const { sums, doubtful } = findSums(named);
   for (const row of named) {
-    if (sums.has(row)) report.collect('left_out', row.name, (names) => `Left out as totals: ${names}.`);
+    if (sums.has(row)) report.leaveOutRow(row.name, (names) => `Left out as totals: ${names}.`);
     else if (doubtful.has(row) && countsInDoubt && row.memory <= maxMemory)
       report.collect(
-        'assumed',
+        'missing',
         row.name,
         (names) =>
           `These rows may be totals, by their name or their memory: ${names}. They count: if they are totals, delete them.`,
         { mayBeSum: true },
       );
     else if (doubtful.has(row) && !countsInDoubt)
-      report.collect(
-        'left_out',
+      report.leaveOutRow(
         row.name,
         (names) =>
           `These rows may be totals, by their name or their memory: ${names}. They do not count: if they are hosts, fill in their cluster.`,
@@ -159,7 +159,7 @@ export function withoutSums<
     last.memory === others.reduce((sum, { memory }) => sum + memory, 0)
   )
     report.add(
-      'assumed',
+      'missing',
       last.name,
       `The last row, ${last.name}, has the memory of all others together. It counts: if it is their sum, delete it.`,
       { mayBeSum: true },

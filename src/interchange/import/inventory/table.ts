@@ -1,5 +1,5 @@
 /** Reads the rows of a recognized sheet by the fields of `columns.ts`, and reports which columns and units it takes. */
-import { sumBy } from '../../../util/arrays';
+import { groupBy, sumBy } from '../../../util/arrays';
 import type { DiskCommas } from '../../../util/disk-commas';
 import { errorValue, withoutApostrophe } from '../../../util/spreadsheet';
 import { countOf, formatList, formatSome } from '../../../util/text';
@@ -51,7 +51,7 @@ export interface InventoryRow<Kind extends TableKind> {
 /** Checks whether a cell has a text that is neither a number nor a dash. */
 export function isUnreadable(row: InventoryRow<'machines'>, field: FieldName<'machines'>): boolean {
   const text = row.text(field) ?? row.error(field) ?? '';
-  return row.number(field) === undefined && !/^(?:[-–]*|0[\s.,0]*[a-z]*)$/i.test(text.trim());
+  return row.number(field) === undefined && !/^(?:[-–—]*|0[\s.,0]*[a-z]*)$/i.test(text.trim());
 }
 
 /** A column of numbers, and how it is read. */
@@ -141,7 +141,13 @@ export class TableReader<Kind extends TableKind> {
       kind !== 'machines' || columns.get('id')?.some(({ index }) => isId(cellText(cells[index])))
         ? JSON.stringify(cells)
         : cells;
-    return hasIds ? [...new Map(rows.map((row) => [keyOf(row), row])).values()] : rows;
+    if (!hasIds) return rows;
+    return [...groupBy(rows, keyOf).values()].map(([row, repeated]) => {
+      const name = cellText(row.cells[columns.get('name')?.[0]?.index ?? -1]);
+      if (repeated && kind === 'machines')
+        this.report.leaveOutRow(name, (names) => `Rows that are repeated with the same id count once: ${names}.`);
+      return row;
+    });
   }
 
   #rowOf(cells: readonly Cell[]): InventoryRow<Kind> {
@@ -303,7 +309,7 @@ export class TableReader<Kind extends TableKind> {
           `Cells such as ${examples} are read as one size. If they list several disks, put + between the sizes.`,
       );
     const example = this.#cellsOf(column).find(
-      (cell) => numberOf(cell, field, format) === undefined && cellText(cell) !== '',
+      (cell) => numberOf(cell, field, format) === undefined && !/^[-–—]*$/.test(cellText(cell)),
     );
     if (example === undefined) return;
     const advice = cellText(example).startsWith('##')

@@ -68,12 +68,8 @@ export function nameIn(text = ''): readonly string[] {
 /** Returns what the names in a list and in a design are matched by. */
 export const keyOf = (name: string): string => name.trim().toLowerCase();
 
-export const assumedTargets = {
-  rto: 4 * durationUnits.h,
-  rpo: { written: '0s' },
-  disaster_rto: 5 * durationUnits.d,
-  disaster_rpo: durationUnits.d,
-};
+/** What a cluster offers without anything else. A target for disasters would demand backups or a second site. */
+export const assumedTargets = { rto: 4 * durationUnits.h, rpo: { written: '0s' } };
 
 /** Usual words in the names of tiers, the strictest first. Other names count as `normal`. */
 const tierWords = [
@@ -113,20 +109,16 @@ export function withTargets(
     tiers.get(plainText(machines[index]?.tier ?? '').toLowerCase())?.[0];
   const tierBlocks = ordered.map((label, index): Draft => {
     report.collect(
-      'assumed',
+      'missing',
       label,
       (names) => `The input has no recovery targets for ${names}. Those in the design are made up: enter your own.`,
     );
-    // Stricter tiers get a part of the times of the last one.
-    const partOf = (ms: number, unit: number): number => Math.ceil(((ms / unit) * (index + 1)) / ordered.length) * unit;
-    const [rto, disaster_rto] = [
-      partOf(assumedTargets.rto, durationUnits.h),
-      partOf(assumedTargets.disaster_rto, durationUnits.d),
-    ];
+    // Stricter tiers get a part of the time of the last one.
+    const hours = Math.ceil(((assumedTargets.rto / durationUnits.h) * (index + 1)) / ordered.length);
     return {
       keyword: 'tier',
       label,
-      values: { ...assumedTargets, rto, disaster_rto },
+      values: { ...assumedTargets, rto: hours * durationUnits.h },
       assumed: Object.keys(assumedTargets),
     };
   });

@@ -31,14 +31,19 @@ function widthOf(row: readonly Cell[]): number {
   return row.filter((cell) => cell !== undefined && cell !== '').length;
 }
 
-/** Makes a sheet of rows. The first one that is about as wide as the table is its header. Empty rows are left out. `label` names it in an `ImportError`. */
+/** A line below the titles, as in a Markdown table. */
+function isRule(row: readonly Cell[]): boolean {
+  return row.every((cell) => typeof cell !== 'number' && /^(?:[:+ ]*[-=]{2}[-=:+ ]*)?$/.test(String(cell ?? '')));
+}
+
+/** Makes a sheet of rows. The first one that is about as wide as the table is its header. Empty rows and lines are left out. `label` names it in an `ImportError`. */
 export function csvSheetOf(
   name: string,
   rows: readonly (readonly Cell[])[],
   file: string,
   label = `${name} in ${file}`,
 ): Sheet {
-  const filled = rows.filter((row) => row.some((cell) => cell !== undefined && cell !== ''));
+  const filled = rows.filter((row) => !isRule(row));
   if (filled.length > importLimits.rows + 1)
     throw new ImportError(
       `${label} has more than ${formatNumber(importLimits.rows)} rows, the limit. Export one cluster at a time.`,

@@ -5,7 +5,7 @@ import { formatNumber } from '../../../util/text';
 import { clusterIn, type FileTables } from '../cluster/choice';
 import { machineStates } from '../cluster/machines';
 import { ignoredSheets, tableSigns } from '../inventory/columns';
-import { findDiskSheets, hasDiskSizes, withDiskSizeColumn } from '../inventory/disk-sheets';
+import { findDiskSheets, hasDiskSizes, withDiskSizeColumns } from '../inventory/disk-sheets';
 import {
   describeLackingColumn,
   formatTitles,
@@ -163,9 +163,10 @@ export class InputReader {
     // Only old encodings have one byte for each letter.
     if (bytes.length === text.length && /[^\0-\x7F]/.test(text))
       this.report.collect(
-        'assumed',
+        'missing',
         name,
-        (names) => `Not in UTF-8, so Windows-1252 applies: ${names}. If letters are wrong, save as UTF-8.`,
+        (names) =>
+          `The code page of ${names} is not stated, so Windows-1252 (Western European) applies. If letters are wrong, save the file as UTF-8.`,
       );
     const start = text.trimStart();
     if (start === '') return `${name} is empty. Export it again.`;
@@ -302,7 +303,7 @@ export class InputReader {
       this.#files.push(found);
       const isList = tables.size === 1 && tables.get('VMs')?.length === records.length && !records.some(hasHardDrives);
       const list = isList ? recognizeSheet(withStateWords(sheet ?? sheetOf())) : undefined;
-      if (list?.kind === 'machines') this.#lists.set(found, withDiskSizeColumn(list));
+      if (list?.kind === 'machines') this.#lists.set(found, withDiskSizeColumns(list));
     }
     return undefined;
   }

@@ -22,7 +22,9 @@ function importedFrom(csv: string, hosts: NewHosts): TableUser {
 
 describe('pasting into the table of virtual machines', () => {
   it.each([
-    [0, 'memory', '1,5 TB\r\n24\r\n16.384 MB\r\n8\u00a0192\r\n', '1536 GB|24 GB|16 GB|8 GB'],
+    [0, 'memory', '1,5 TB\r\n24 GB\r\n16.384 MB\r\n8\u00a0192\r\n', '1536 GB|24 GB|16 GB|8 GB'],
+    [0, 'memory', '512\n2048\n4096\n32768', '0.5 GB|2 GB|4 GB|32 GB'],
+    [0, 'memory', 'VM\tRAM\nLAB\t512\nNEW\t2048', '64 GB|8 GB|4 GB|0.5 GB|2 GB'],
     [1, 'storage', '2,400 GB\n1.200,5', '1328.8 GB|2400 GB|1200.5 GB|'],
     [0, 'processors', '8\r\n\r\n2\r\n\r\n', '8|4|2|1'],
     [1, 'owner', 'h1\nh1\nh2', 'H1|H1|H1|H2'],
