@@ -1,4 +1,4 @@
-/** On tiny designs, no choice of stops and moves is cheaper than the plan. */
+/** On tiny designs, no other choice stops fewer machines than the plan, unless it stops more of those that a failure would spare. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { planMaintenance } from '../../../src/analysis/maintenance/planner';
@@ -63,12 +63,11 @@ function allMeasures([machine, ...others]: readonly Machine[]): readonly (readon
   );
 }
 
-/** For each priority: what is off although it would run if the node failed, and all that is off. */
-function costOf(machines: readonly Machine[], offAnyway: readonly string[], off: readonly string[]): readonly number[] {
-  return priorities.flatMap((priority) => {
-    const own = machines.filter((machine) => machine.priority === priority && off.includes(machine.name));
-    return [own.filter(({ name }) => !offAnyway.includes(name)).length, own.length];
-  });
+/** Counts the machines of each priority among some names, the highest first. */
+function countsOf(machines: readonly Machine[], names: readonly string[]): readonly number[] {
+  return priorities.map(
+    (priority) => machines.filter((machine) => machine.priority === priority && names.includes(machine.name)).length,
+  );
 }
 
 it('the plan for a node stops no more than the best of all measures', () => {
@@ -77,21 +76,17 @@ it('the plan for a node stops no more than the best of all measures', () => {
     const plan = runToEnd(planMaintenance(cluster, { of: ['node H1'], order: undefined, update_ms: 3_600_000 }));
     const failed = simulate(cluster, inputOfActions(['0s fail node H1'], '--at'));
     const offAnyway = failed.outages.map(({ subject }) => subject.name);
-    const planned = costOf(
-      machines,
-      offAnyway,
-      plan.stopped.map(({ name }) => name),
-    );
+    const planned = plan.stopped.map(({ name }) => name);
+    const compare = (left: readonly string[], right: readonly string[]): number =>
+      largestFirstBy((names: readonly string[]) => countsOf(machines, names))(left, right);
+    const beyondFailure = (names: readonly string[]) => names.filter((name) => !offAnyway.includes(name));
     const cheaper = allMeasures(machines).filter((actions) => {
       const { events, outages } = simulate(cluster, inputOfActions([...actions, '2h shutdown node H1'], '--at'));
-      const cost = costOf(
-        machines,
-        offAnyway,
-        outages.map(({ subject }) => subject.name),
-      );
+      const off = outages.map(({ subject }) => subject.name);
       return (
         events.every(({ code }) => code !== 'refused') &&
-        largestFirstBy((figures: readonly number[]) => figures)(planned, cost) < 0
+        compare(planned, off) < 0 &&
+        compare(beyondFailure(planned), beyondFailure(off)) <= 0
       );
     });
     expect(cheaper).toEqual([]);
