@@ -118,10 +118,11 @@ function isSettingAfterSpace(cursor: Cursor, parent: string | undefined, at: num
 
 /** Reports the text in `span`, which the setting at the cursor can belong to. The fix makes no setting of any word. */
 function reportSettingAfterText(cursor: Cursor, span: Span, name: string): void {
-  let last = 1;
+  const first = cursor.peek().kind === ',' ? 1 : 0;
+  let last = first + 1;
   while (isWordOfText(cursor, last + 1)) last += 1;
   const whole = { start: span.start, end: cursor.peek(last).end };
-  const rest = cursor.text.slice(cursor.peek().start, whole.end);
+  const rest = cursor.text.slice(cursor.peek(first).start, whole.end);
   const newText = writeString(cursor.text.slice(whole.start, whole.end));
   const fix = { title: `Make '${rest}' a part of the ${name}`, span: whole, newText, isGuess: true };
   const text = cursor.text.slice(span.start, span.end);
@@ -169,8 +170,9 @@ export function parseAmbiguousText(
     .slice(0, -1)
     .find((token, at) => at > 0 && mayBeginSetting(at) && belongsIn(parent, token.text));
   const hasCommaAndWords = tokens.some(({ kind }) => kind === ',') && /[^,] [^,]/.test(text);
+  const commas = cursor.peek(count).kind === ',' ? 1 : 0;
   const isSentence = isFreeText || (type === 'string' && isProse(tokens));
-  const mayContinue = isSentence && count > 1 && isSettingAfterSpace(cursor, parent, count);
+  const mayContinue = isSentence && count > 1 && isSettingAfterSpace(cursor, parent, count + commas);
   if (!setting && !mayContinue && (!hasCommaAndWords || type === undefined)) return undefined;
   cursor.skip(count);
   cursor.replaceReports(span);
@@ -178,6 +180,7 @@ export function parseAmbiguousText(
   if (type === 'strings') return { kind: 'string', span, text };
   if (mayContinue) {
     reportSettingAfterText(cursor, span, name);
+    cursor.skip(commas);
     return { kind: 'string', span, text };
   }
   const advice = setting ? ` If ${setting.text} begins a setting, write '=' after it.` : '';

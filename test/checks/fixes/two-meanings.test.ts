@@ -52,6 +52,12 @@ describe('text with two meanings', () => {
     [vm('Contact = Ask Ops state = off'), 'belong to the Contact', '"Ask Ops state = off"', '"Ask'],
     ['site East\nstorage S { preferred_site = East }', 'no attribute', 'cluster C {', 'storage S {'],
     ['storage S { witness = "account" }', 'no attribute', 'quorum { witness', 'storage S {'],
+    [
+      vm('description = before the change, state = off'),
+      'belong to the description',
+      '"before the change, state = off"',
+      '"be',
+    ],
     [vm('guest_os = Windows 2019 with memory = 4GB'), 'belong to the guest_os', '"Windows 2019 with memory', '"Win'],
     [vm('note = it once had memory = 16GB'), 'belong to the note', '"it once had memory = 16GB"', '"it'],
     ['site DR Site South', 'another block', 'site DR\nsite South', 'site "DR Site South"'],
@@ -109,7 +115,6 @@ describe('text with one meaning', () => {
   it.each([
     [vm('memory = 1,5 GB'), vm('memory = 1.5GB')],
     [vm('description = old box, to be replaced'), vm('description = "old box, to be replaced"')],
-    [vm('description = old box, memory = 4GB'), vm('description = "old box" memory = 4GB')],
     [vm('description = old box  memory = 4GB'), vm('description = "old box"  memory = 4GB')],
     [vm('memroy = 49.152 MB'), vm('memory = 49.152 MB')],
     [node('boot_time = 5 M'), node('boot_time = 5M')],

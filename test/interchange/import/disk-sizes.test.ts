@@ -36,6 +36,7 @@ describe('a longer header', () => {
     ['Disk', '256G (USB)', 'A:256'],
     ['Disk (TB)', '200 (in GB)', 'A:200'],
     ['Total storage GB,Data disk GB', '300,200', 'A:200 A:100'],
+    ['Total disk (GB),Data disk (GB)', '980,940', 'A:940 A:40'],
     ['Disk C,Disk D', '80,200', 'A:80 A:200'],
     ['HDD GB,SSD GB,NVMe GB', '500,200,100', 'A:500 A:200 A:100'],
     ['Backup storage (GB),Number of disks,Storage-Disks', '200,2,2', ''],

@@ -48,7 +48,17 @@ describe('rows that may be disks', () => {
   });
 });
 
-it('refuses a second table with other columns', () => {
-  const list = fileOf('list.csv', 'Name,vCPU,RAM GB\nA,4,16\n\nName,RAM GB,vCPU\nB,128,8');
-  expect(() => imported([list])).toThrow('second table with other columns, which begins with "Name, RAM GB, vCPU"');
+it.each(['Name,RAM GB,vCPU', 'Server,Memory GB,Cores'])('refuses a second table with the columns %s', (titles) => {
+  expect(() => importRows(`Name,vCPU,RAM GB / A,4,16 / ${titles} / B,128,8`)).toThrow(
+    'second table with other columns',
+  );
+});
+
+it.each([
+  'A,4,16,200 / B,4,32,400 / Finance,8,48,600 / C,2,4,50',
+  'C,2,4,50 / Finance,8,48,600 / A,4,16,200 / B,4,32,400',
+])('says that Finance may be a total in %s', (rows) => {
+  expect(reportOf(importRows(`Name,vCPU,RAM GB,Disk GB / ${rows}`))).toMatch(
+    /missing: These rows may be totals.*Finance/,
+  );
 });

@@ -2,6 +2,7 @@
 import { columnKey } from '../../../util/spreadsheet';
 import { nodeKey } from '../cluster/records';
 import { plainText } from '../draft';
+import type { Cell } from '../read/csv';
 import { ImportError, type ImportReport } from '../remark';
 import { deviceColumns, listSigns } from './columns';
 import { withDiskSizeColumns } from './disk-sheets';
@@ -16,6 +17,7 @@ import {
   inventoryToolOf,
   sheetLabel,
   sheetTitle,
+  tableOf,
   unreadColumns,
   withKind,
   type Column,
@@ -124,18 +126,16 @@ function withNames(list: InventorySheet): InventorySheet {
 }
 
 /** Throws `ImportError` if a list goes on with other columns, whose figures would be read under the first titles. */
-function refuseSecondTable({ sheet }: InventorySheet): void {
-  const titles = sheet.header.map((title) => title.toLowerCase());
-  const known = new Set(titles.filter((title) => /\p{L}/u.test(title)));
-  for (const row of sheet.rows) {
-    if (row.filter((cell) => typeof cell === 'string' && known.has(cell.toLowerCase())).length < 2) continue;
-    const texts = row.map(cellText);
-    if (
-      texts.some((text, index) => text !== '' && text.toLowerCase() !== titles[index]) &&
-      !texts.some((text) => /^\d/.test(text))
-    )
+function refuseSecondTable({ sheet, columns }: InventorySheet): void {
+  const hasFigure = (cell: Cell): boolean => /^\d/.test(cellText(cell));
+  const mayBeTitles = sheet.rows.filter((row) => !row.some(hasFigure) && row.filter(cellText).length > 1);
+  for (const header of mayBeTitles.slice(0, sampledRows).map((row) => row.map(cellText))) {
+    const other = tableOf({ ...sheet, header, rows: [] }, 'machines');
+    const isElsewhere = ([field, [column]]: readonly [string, readonly Column[]]): boolean =>
+      columns.get(field)?.[0]?.index !== column?.index;
+    if (hasMemory(other) && other.columns.size > 1 && [...other.columns].some(isElsewhere))
       throw new ImportError(
-        `${sheetLabel(sheet)} has a second table with other columns, which begins with "${plainText(texts.filter(Boolean).join(', '))}". Save each table as a file or sheet of its own.`,
+        `${sheetLabel(sheet)} has a second table with other columns, which begins with "${plainText(header.filter(Boolean).join(', '))}". Save each table as a file or sheet of its own.`,
       );
   }
 }

@@ -50,7 +50,7 @@ const notes = {
       `The disks of ${names} are put on their volumes in the order of the input. A total size is divided equally among the volumes.`,
   ],
   firstDisk: [
-    'assumed',
+    'missing',
     (names) =>
       `The storage of ${names} counts as a disk of its own, beside those in the other columns. If it is their total, delete that column.`,
   ],
@@ -176,8 +176,8 @@ function onVolumes(disks: readonly InventoryDisk[], volumes: readonly string[]):
 
 const sizeOf = (disks: readonly InventoryDisk[]): number => disks.reduce((sum, { size = 0 }) => sum + size, 0);
 
-/** Sizes that differ by less than this factor are the same one, rounded. */
-const rounding = 1.05;
+/** Sizes that differ by less than this share, and by less than a small system disk, are the same one, rounded. */
+const rounding = { share: 0.05, bytes: 30 * 1024 ** 3 } as const;
 
 /** Returns the disks that a row lists, or that have a column each. The storage beside such columns is their total or, if the first disk has none, that disk. */
 function disksInColumns(
@@ -189,7 +189,7 @@ function disksInColumns(
   if (storage === undefined) return [disks];
   if (disks.length === 0) return [sizes('storage')?.map(plainDisk) ?? []];
   if (number('disk1') === undefined) return [[plainDisk(storage), ...disks], notes.firstDisk];
-  return storage > sizeOf(disks) * rounding
+  return storage - sizeOf(disks) > Math.min(sizeOf(disks) * rounding.share, rounding.bytes)
     ? [[...disks, plainDisk(storage - sizeOf(disks))], notes.restDisk]
     : [disks];
 }

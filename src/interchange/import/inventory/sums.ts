@@ -100,7 +100,9 @@ function findSums(rows: readonly Row[]): { readonly sums: ReadonlySet<Row>; read
   const doubtful = new Set([
     ...kept.filter((row) => isNamed(row) || (isBare(row) && row.memory > largest)),
     ...sumsOfRowsBefore(kept, (row) => (isBare(row) ? { rows: 2, isMemoryEnough: true } : undefined)),
-    ...sumsOfRowsBefore(kept, (row) => (row.isDescribed ? undefined : byNumbers(row))),
+    ...[kept, kept.toReversed()].flatMap((some) =>
+      sumsOfRowsBefore(some, (row) => (row.isDescribed ? undefined : byNumbers(row))),
+    ),
   ]);
   return { sums, doubtful };
 }
