@@ -19,8 +19,8 @@ import { filterByDesign, isTextVisible } from '../../shared/designs';
 import { guard, UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
 import { hasWholeWindow } from '../../shared/whole-window';
-import { CurrentLine } from './current-line';
 import { hoveredNameAt } from './hovered-name';
+import { selectStoppedFrame } from './select-frame';
 
 /** `vscode.DebugProtocolMessage` has no properties, so every object is one. */
 function isMessage(value: unknown): value is vscode.DebugProtocolMessage {
@@ -71,10 +71,7 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
   /** The server has stopped, so there is no session left to end. */
   private isGone = false;
   private lastStop: Stop | undefined;
-  /** Whether no text was active at the last stop, and whether its line has yet to be shown. */
-  private keepsFocus = false;
-  private isLineDue = false;
-  private readonly currentLine = new CurrentLine();
+  private awaitsSelection = false;
   /** Id of the element that the user has selected during this session. The call stack follows it. */
   private selected: string | undefined;
   readonly onDidSendMessage = this.sent.event;
@@ -83,8 +80,8 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
     private readonly services: Services,
     private readonly session: string,
     private readonly mayKeepClosed: boolean,
-    /** Returns the adapter of another simulation that the debugger has selected, if any. */
-    private readonly inFront: () => ServerAdapter | undefined,
+    /** Returns the adapters of the other simulations that have stopped. */
+    private readonly others: () => readonly ServerAdapter[],
   ) {
     super(() => {
       this.end();
@@ -129,35 +126,30 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
   }
 
   /**
-   * When a session stops, VS Code keeps another one selected. All views should show the session that was moved last, so
-   * the other one is deselected first.
+   * Without the hint, VS Code moves the focus to the text at each stop. All views should show the session that was moved
+   * last, so the others do not count as stopped until this one is selected.
    */
   private pass(message: vscode.DebugProtocolMessage): void {
-    if (!isStop(message)) {
-      this.sent.fire(isStackTrace(message) ? this.framesToShow(message) : message);
-      return;
-    }
+    if (isStackTrace(message)) return this.passFrames(this.showsText ? message : withoutSources(message));
+    if (!isStop(message)) return this.sent.fire(message);
     this.lastStop = message;
-    this.keepsFocus = vscode.window.activeTextEditor === undefined;
-    this.isLineDue = true;
-    const other = this.inFront();
-    this.currentLine.clear();
-    other?.currentLine.clear();
-    other?.sent.fire(threadExited);
-    this.sent.fire(message);
-    other?.repeatStop();
+    this.awaitsSelection = true;
+    for (const other of this.others()) {
+      other.awaitsSelection = false;
+      other.sent.fire(threadExited);
+    }
+    this.sent.fire({ ...message, body: { ...message.body, preserveFocusHint: true } });
   }
 
-  /** VS Code moves the focus to a frame that has a source. If a page has the focus, the line is shown without it. */
-  private framesToShow(response: StackTrace): StackTrace {
-    if (!this.showsText) return withoutSources(response);
-    if (!this.keepsFocus) return response;
-    const frame = response.body.stackFrames.find(({ source }) => source);
-    if (frame && this.isLineDue) {
-      this.isLineDue = false;
-      void guard(this.services.log, 'show the line of the step', () => this.currentLine.show(frame));
-    }
-    return withoutSources(response);
+  private passFrames(response: StackTrace): void {
+    this.sent.fire(response);
+    if (!this.awaitsSelection) return;
+    this.awaitsSelection = false;
+    const stop = this.lastStop;
+    void guard(this.services.log, 'show the step', async () => {
+      await selectStoppedFrame(response.body.stackFrames.some(({ source }) => source));
+      if (stop === this.lastStop) for (const other of this.others()) other.repeatStop();
+    });
   }
 
   /** Reports the last stop again, without asking VS Code to select the session. */
@@ -179,7 +171,6 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
     const { log, server } = this.services;
     for (const one of this.listening) one.dispose();
     this.sent.dispose();
-    this.currentLine.clear();
     if (this.isGone) return;
     void guard(log, 'end the simulation', () => server.notify(debugEndNotification, { session: this.session }));
   }
@@ -212,11 +203,9 @@ export function createAdapters(services: Services): Adapters {
   return {
     create: (session) => {
       const { id } = session;
-      const otherInFront = (): ServerAdapter | undefined => {
-        const active = vscode.debug.activeDebugSession?.id;
-        return active === undefined || active === id ? undefined : adapters.get(active);
-      };
-      const adapter = new ServerAdapter(services, id, mayKeepTextClosed(session), otherInFront);
+      const others = (): readonly ServerAdapter[] =>
+        [...adapters].flatMap(([otherId, other]) => (otherId !== id && other.hasStopped ? other : []));
+      const adapter = new ServerAdapter(services, id, mayKeepTextClosed(session), others);
       adapters.set(id, adapter);
       return adapter;
     },
