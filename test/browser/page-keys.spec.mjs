@@ -83,7 +83,10 @@ describe('the editing keys in a page', () => {
   it('leave F1 to VS Code', async () => {
     const { page } = window();
     await property('Memory').press('F1');
-    await page.locator('.quick-input-widget input.input').press('Escape');
+    const palette = page.locator('.quick-input-widget input.input');
+    await palette.waitFor();
+    await palette.press('Escape');
+    await palette.waitFor({ state: 'hidden' });
   });
 
   it('keep the form of an element that F2 renames in the text', async () => {

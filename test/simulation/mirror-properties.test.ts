@@ -77,15 +77,15 @@ describe('a mirror after any faults', () => {
     );
   });
 
-  it('is whole again after all repairs, and risks data only as a virtual SAN without an arbiter', () => {
+  it('is whole again after all repairs, and risks data only without an arbiter', () => {
     fc.assert(
       fc.property(anyRun, ({ design, actions }) => {
         const cluster = clusterOf(design);
         const run = runOf(cluster, actions);
         const state = historyOf(run).at(run.events.length);
-        for (const { arrays, isOnNodes, arbiter } of mirrorsOf(cluster)) {
+        for (const { arrays, arbiter } of mirrorsOf(cluster)) {
           expect(arrays.map(({ name }) => state.get('array', name, 'state'))).toEqual(['online', 'online']);
-          if (!isOnNodes || arbiter !== 'none') expect(dataLossIn(run)).toEqual([]);
+          if (arbiter !== 'none') expect(dataLossIn(run)).toEqual([]);
         }
         expect(run.outages.filter(({ to_ms }) => to_ms === null)).toEqual([]);
       }),

@@ -199,7 +199,7 @@ export function* aRemedyForAScenarioHelpsAsItSays(sample: Sample) {
   for (const { title, mark, passes, text } of remediesIn(runRemedies(sample.design, sample.run()))) {
     const [cluster, run] = runOf(text, sample.actions().join(';'));
     const verdict = verdictForRun(cluster, run, runToEnd(scenarioQuestionViews(cluster, run)));
-    yield same(title, [mark, passes], [verdict.mark, verdict.mark !== 'red']);
+    yield same(title, [mark, passes], [verdict.mark, verdict.passes]);
     const downBefore = runResult(sample.cluster, sample.run()).down.length;
     yield holds(`"${title}" leaves no more down`, runResult(cluster, run).down.length <= downBefore);
   }

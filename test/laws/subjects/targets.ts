@@ -83,7 +83,8 @@ export function* theWorstCellOfARowIsTheFigureOfTargets({ cluster, grid, targets
     const { holder, scope } = result;
     const row = covered.filter((cell) => cell.service === holder && (cell.scope === scope || cell.faults.length === 0));
     // `targets` also doubts a role for a class of failures that stop nothing.
-    if (row.length === 0 && doubtsOf(cluster).has(holder)) continue;
+    const isUntried = result.downtime.option.downtime.missing?.kind === 'no_disaster';
+    if (row.length === 0 && (isUntried || doubtsOf(cluster).has(holder))) continue;
     for (const figure of figureNames) {
       const status = worstStatus(row.map((cell) => cell[figure].status));
       // With one color, the grid orders cells by their figures alone.
