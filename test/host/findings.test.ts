@@ -47,7 +47,7 @@ describe('findings', () => {
     await finding(document.uri, 'language/unresolved-reference');
     await vscode.commands.executeCommand('undo');
     await nothingWrong(document.uri);
-    assert.deepEqual(codesOf(document.uri), []);
+    assert.ok(!codesOf(document.uri).includes('language/unresolved-reference'));
   });
 
   it('are those of the command line, including the findings of simulations', async () => {

@@ -74,13 +74,14 @@ describe.skipIf(process.platform === 'win32')('a write that stops half way leave
 });
 
 describe('while another program has a file open', () => {
-  /** Refuses the first renames to b.hacluster, as Windows does. */
+  /** Lets b.hacluster be read once, and then refuses to open it for writing, as Windows does. */
   const scanner = (refusals: number): string => `const fs = require('node:fs');
-const { renameSync } = fs;
-let left = ${refusals};
-fs.renameSync = (from, to) => {
-  if (to.endsWith('b.hacluster') && left-- > 0) throw Object.assign(new Error('EBUSY'), { code: 'EBUSY' });
-  renameSync(from, to);
+const { openSync } = fs;
+let opened = 0;
+fs.openSync = (file, flags, mode) => {
+  const isHeld = String(file).endsWith('b.hacluster') && flags === 'r+' && opened++ > 0 && opened <= ${refusals} + 1;
+  if (isHeld) throw Object.assign(new Error('EBUSY'), { code: 'EBUSY' });
+  return openSync(file, flags, mode);
 };`;
   const both = ['format', '--write', 'a.hacluster', 'b.hacluster'];
   const refused = 'hacluster: cannot write b.hacluster: another program uses it: try again later.\n';
