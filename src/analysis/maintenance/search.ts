@@ -46,7 +46,7 @@ function improve(first: Trial, all: readonly Improvement[], simulate: (choice: C
   return search;
 }
 
-/** Returns a function that finds the present state of a run, also after the run has continued. Most drains never ask. */
+/** Returns a function that finds the current state of a run, also after the run has continued. Most drains never ask. */
 function stateFinder({ cluster, atRest }: FailureSimulator, run: PlanRun): ElementWork['before'] {
   const { length } = run.events;
   return lazy(() => {
@@ -57,7 +57,7 @@ function stateFinder({ cluster, atRest }: FailureSimulator, run: PlanRun): Eleme
 
 type Request = Pick<ElementWork, 'simulator' | 'element' | 'kinds' | 'work_ms' | 'laterNodes'>;
 
-/** Continues a run with the work on an element. The plan goes on with the run of the best trial. */
+/** Continues a run with the work on an element. The plan continues with the run of the best trial. */
 export function searchMeasures(run: PlanRun, request: Request): Search {
   const { cluster } = request.simulator;
   const repeat = repeaterOf(cluster, run);

@@ -23,7 +23,7 @@ export interface GroupMove {
 /** What an administrator does before the drain of a host, before its failback, and when it is back. */
 export type GuestSteps = Readonly<Record<'before' | 'beforeFailback' | 'after', readonly GuestStep[]>>;
 
-/** The work on one element in the run. What is said of a host holds for all nodes that are shut down for it. Times are in ms. */
+/** The work on one element in the run. What is reported of a host holds for all nodes that are shut down for it. Times are in ms. */
 export interface HostUpdate {
   /** The name of the element. In the patch night, that is a host. */
   readonly host: string;

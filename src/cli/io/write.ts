@@ -175,7 +175,7 @@ function prepareReplacement({ file, bytes }: NewContent): PreparedWrite {
   return { file, beside, finish: () => writeInto(file, bytes), undo };
 }
 
-/** Does not empty the file first, so that a full disk still has room for the old content. */
+/** Does not empty the file first, so that a full disk still has space for the old content. */
 function writeInto(file: string, bytes: Uint8Array): void {
   const handle = whileInUse(inUse.ofOpen, () => openSync(file, 'r+'));
   try {

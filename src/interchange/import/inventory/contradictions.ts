@@ -1,4 +1,4 @@
-/** Tells whether rows can describe one virtual machine, and splits those that cannot. */
+/** Checks whether rows can describe one virtual machine, and splits those that cannot. */
 import { deviceCounts, deviceLabels, isId } from './columns';
 import { diskNameColumns, diskNameIn } from './disk-names';
 import { cellText, unreadColumns, type Column, type InventorySheet } from './sheets';
